@@ -10,7 +10,7 @@ from bitebyte_operator.decide.recovery_window import log_gap_message
 from bitebyte_operator.model.cluster import BarCluster
 from bitebyte_operator.model.observed import Pod
 from bitebyte_operator.model.status import MemberRecord, StatusRecord
-from bitebyte_operator.parsing import UnreadableBarCluster, read_cluster, read_pod
+from bitebyte_operator.parsing import UnreadableBarCluster, read_cluster, read_pods
 from bitebyte_operator.resources.naming import Manifest, Naming
 from bitebyte_operator.status import UnreadableStatus, read_status
 from bitebyte_operator.timestamps import to_text
@@ -151,4 +151,4 @@ def refresh(cluster_state: ClusterState) -> ClusterState:
 def pods_of(cluster_state: ClusterState) -> tuple[Pod, ...]:
     """Lists the cluster's current pods, independently of its status. Raises CallFailed."""
     found = cluster_state.kubectl.list("pods", Naming(cluster_state.cluster).selector_text)
-    return tuple(filter(None, (read_pod(one, cluster_state.cluster) for one in found)))
+    return read_pods(found, cluster_state.cluster)

@@ -15,19 +15,12 @@ import msgspec
 from bitebyte_operator.model.backups import BackupResponse
 from bitebyte_operator.model.copies import Copy
 from bitebyte_operator.model.observed import (
-    BackupHealth,
     ConfirmedMembers,
-    EncryptionHealth,
-    Halt,
     Identity,
     Member,
-    OidcProblem,
-    RestoreReport,
-    VolumeUsage,
-    WindowReport,
 )
+from bitebyte_operator.model.steps import AddLearner, ReplaceMember
 from bitebyte_operator.resources.naming import ADMIN_PORT
-from bitebyte_operator.timestamps import to_text
 
 READ_S_MAX: Final = 2.0
 """The timeout for requests that a node serves from memory."""
@@ -76,46 +69,8 @@ class PodAddress(msgspec.Struct, frozen=True):
     port: int = ADMIN_PORT
 
 
-class _IdentityResponse(msgspec.Struct):
-    """Only the fields that every release sends are required. The operator is upgraded before the
-    members, and would take a member whose response it rejects for one that is down."""
-
-    cluster_id: str
-    id: str
-    name: str
-    peer_address: str | None
-    state: str
-    version: str
-    last_term: int = 0
-    last_index: int = 0
-    commit_index: int = 0
-    applied_at_ms: int = 0
-    volume: VolumeUsage | None = None
-    halt: Halt | None = None
-    setup_problem: str = ""
-    settings_problem: str = ""
-    oidc_problem: OidcProblem | None = None
-    backups: BackupHealth | None = None
-    store_shared_with: tuple[str, ...] = ()
-    recovery_window: WindowReport | None = None
-    encryption: EncryptionHealth | None = None
-    restore: RestoreReport | None = None
-
-
 class _ArchivesResponse(msgspec.Struct):
     copies: tuple[Copy, ...] | None
-
-
-class _MemberResponse(msgspec.Struct):
-    id: str
-    name: str
-    state: str
-    healthy: bool
-    lag: int | None
-    version: str | None
-    wants_vote: bool
-    replaces: str | None
-    level: int | None
 
 
 class _MembersResponse(msgspec.Struct):
@@ -123,8 +78,12 @@ class _MembersResponse(msgspec.Struct):
     term: int
     leader_id: str | None
     answered_by: str
-    members: tuple[_MemberResponse, ...]
+    members: tuple[Member, ...]
     cluster_version: int
+
+    @property
+    def insiders(self) -> tuple[Member, ...]:
+        return tuple(member for member in self.members if member.state in _MEMBER_STATES)
 
 
 class _CertificateResponse(msgspec.Struct):
@@ -160,31 +119,7 @@ class AdminClient:
 
     async def identity(self, pod: PodAddress) -> Identity:
         """Returns the node's identity and state. Raises AdminError."""
-        response = await self._call(
-            pod, "GET", "/identity", _IdentityResponse, timeout_s=READ_S_MAX
-        )
-        return Identity(
-            cluster_id=response.cluster_id,
-            member_id=response.id,
-            name=response.name,
-            peer_address=response.peer_address or "",
-            state=response.state,
-            version=response.version,
-            last_term=response.last_term,
-            last_index=response.last_index,
-            commit_index=response.commit_index,
-            applied_at=to_text(response.applied_at_ms // 1000) if response.applied_at_ms else "",
-            volume=response.volume,
-            halt=response.halt,
-            setup_problem=response.setup_problem,
-            settings_problem=response.settings_problem,
-            oidc_problem=response.oidc_problem,
-            backups=response.backups,
-            store_shared_with=response.store_shared_with,
-            recovery_window=response.recovery_window,
-            encryption=response.encryption,
-            restore=response.restore,
-        )
+        return await self._get(pod, "/identity", Identity)
 
     async def unready_reasons(self, pod: PodAddress) -> tuple[str, ...]:
         """Returns why the node is not ready, or nothing if it is. Raises AdminError."""
@@ -195,20 +130,18 @@ class AdminClient:
 
     async def leader_seen_by(self, pod: PodAddress) -> str | None:
         """Returns the leader's id according to this node, unconfirmed. Raises AdminError."""
-        response = await self._call(pod, "GET", "/members", _MembersResponse, timeout_s=READ_S_MAX)
+        response = await self._get(pod, "/members", _MembersResponse)
         return response.leader_id
 
     async def members_seen_by(self, pod: PodAddress) -> tuple[Member, ...]:
         """Returns the members according to this node, unconfirmed. Raises AdminError."""
-        response = await self._call(pod, "GET", "/members", _MembersResponse, timeout_s=READ_S_MAX)
-        return _members_in(response)
+        response = await self._get(pod, "/members", _MembersResponse)
+        return response.insiders
 
     async def archives(self, pod: PodAddress) -> tuple[Copy, ...] | None:
         """Returns the lineages in the node's backup store, or None while the node is still reading
         it. Raises AdminError."""
-        response = await self._call(
-            pod, "GET", "/archives", _ArchivesResponse, timeout_s=READ_S_MAX
-        )
+        response = await self._get(pod, "/archives", _ArchivesResponse)
         return response.copies
 
     async def confirmed_members(self, leader: PodAddress) -> ConfirmedMembers:
@@ -228,7 +161,7 @@ class AdminClient:
             cluster_id=response.cluster_id,
             leader_id=response.leader_id,
             term=response.term,
-            members=_members_in(response),
+            members=response.insiders,
             level=response.cluster_version,
         )
 
@@ -237,24 +170,13 @@ class AdminClient:
         body = {"cluster_id": cluster_id, "member_id": member_id}
         await self._change(pod, "POST", "/bootstrap", body)
 
-    async def add_learner(
-        self, leader: PodAddress, *, member_id: str, name: str, peer_address: str
-    ) -> None:
+    async def add_learner(self, leader: PodAddress, new: AddLearner) -> None:
         """Adds a learner that is promoted once it has caught up. Raises AdminError."""
-        member = {
-            "id": member_id,
-            "name": name,
-            "peer_address": peer_address,
-            "wants_vote": True,
-        }
-        await self._change(leader, "POST", "/members", member)
+        await self._change(leader, "POST", "/members", {**_new_member(new), "wants_vote": True})
 
-    async def replace_member(
-        self, leader: PodAddress, old_id: str, *, member_id: str, name: str, peer_address: str
-    ) -> None:
+    async def replace_member(self, leader: PodAddress, new: ReplaceMember) -> None:
         """Adds a learner that replaces `old_id` once it has caught up. Raises AdminError."""
-        member = {"id": member_id, "name": name, "peer_address": peer_address}
-        await self._change(leader, "POST", f"/members/{old_id}/replace", member)
+        await self._change(leader, "POST", f"/members/{new.old_id}/replace", _new_member(new))
 
     async def remove_member(self, leader: PodAddress, member_id: str) -> None:
         """Removes a member, without forcing the removal. Raises AdminError."""
@@ -266,15 +188,12 @@ class AdminClient:
 
     async def certificates(self, pod: PodAddress) -> frozenset[str]:
         """Returns the `CertificateSet.pod_digest` of each loaded leaf. Raises AdminError."""
-        used = await self._call(
-            pod, "GET", "/certificates", dict[str, _CertificateResponse], timeout_s=READ_S_MAX
-        )
+        used = await self._get(pod, "/certificates", dict[str, _CertificateResponse])
         return frozenset(one.sha256 for one in used.values())
 
     async def generated_keys(self, pod: PodAddress) -> str:
         """Returns the generated key file as the node last read it, or "". Raises AdminError."""
-        path = "/generated-keys"
-        response = await self._call(pod, "GET", path, _GeneratedKeysResponse, timeout_s=READ_S_MAX)
+        response = await self._get(pod, "/generated-keys", _GeneratedKeysResponse)
         return response.content
 
     async def back_up(self, pod: PodAddress, key: str, store: str, attempt: int) -> BackupResponse:
@@ -284,6 +203,9 @@ class AdminClient:
         return await self._call(
             pod, "PUT", f"/backups/{key}", BackupResponse, timeout_s=READ_S_MAX, body=body
         )
+
+    async def _get[T](self, pod: PodAddress, path: str, response_type: type[T]) -> T:
+        return await self._call(pod, "GET", path, response_type, timeout_s=READ_S_MAX)
 
     async def _change(
         self, pod: PodAddress, method: str, path: str, body: Mapping[str, object] | None
@@ -356,22 +278,8 @@ class AdminClient:
             return response.status, bytes(content)
 
 
-def _members_in(response: _MembersResponse) -> tuple[Member, ...]:
-    return tuple(
-        Member(
-            id=member.id,
-            name=member.name,
-            state=member.state,
-            is_healthy=member.healthy,
-            lag=member.lag,
-            version=member.version or "",
-            wants_vote=member.wants_vote,
-            replaces=member.replaces or "",
-            level=member.level,
-        )
-        for member in response.members
-        if member.state in _MEMBER_STATES
-    )
+def _new_member(step: AddLearner | ReplaceMember) -> dict[str, object]:
+    return {"id": step.member_id, "name": step.name, "peer_address": step.peer_address or ""}
 
 
 async def _without_retries(

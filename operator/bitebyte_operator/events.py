@@ -67,7 +67,6 @@ class EventPoster:
                 "kind": "BarCluster",
                 "name": cluster.name,
                 "namespace": cluster.namespace,
-                "uid": cluster.uid,
-                "resourceVersion": cluster.resource_version,
+                **cluster.preconditions,
             },
         }

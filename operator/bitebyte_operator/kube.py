@@ -6,6 +6,7 @@ without processing them are retried here; the reconcile loop retries the rest.
 """
 
 import asyncio
+import contextlib
 from collections.abc import Awaitable, Callable
 from typing import Any, ClassVar, Final
 from urllib.parse import quote
@@ -19,6 +20,7 @@ from kubernetes.aio.dynamic.resource import Resource, Subresource
 from bitebyte_operator import __version__
 from bitebyte_operator.connection.info import Connection, NoConnection
 from bitebyte_operator.connection.login import Login
+from bitebyte_operator.model.object_version import ObjectVersion
 from bitebyte_operator.resources.naming import FIELD_MANAGER, Manifest
 
 CALL_S_MAX: Final = 5.0
@@ -277,10 +279,8 @@ class Kube:
         self,
         kind: str,
         namespace: str,
-        name: str,
+        version: ObjectVersion,
         *,
-        uid: str,
-        resource_version: str,
         orphans: bool = False,
         is_forced: bool = False,
     ) -> None:
@@ -292,12 +292,11 @@ class Kube:
             "kind": "DeleteOptions",
             "propagationPolicy": "Orphan" if orphans else "Background",
             **({"gracePeriodSeconds": 0} if is_forced else {}),
-            "preconditions": {"uid": uid, "resourceVersion": resource_version},
+            "preconditions": version.preconditions,
         }
-        try:
-            await self._call("delete", _Target(_RESOURCES[kind], namespace, name), body=options)
-        except KubeNotFound:
-            return
+        target = _Target(_RESOURCES[kind], namespace, version.name)
+        with contextlib.suppress(KubeNotFound):
+            await self._call("delete", target, body=options)
 
     async def _write(
         self, verb: str, target: _Target, body: Manifest, **options: object

@@ -1,13 +1,14 @@
 """Reads the Nodes that a cluster's pods are on, for their zones and cordons."""
 
 import asyncio
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Sequence
 from typing import Final
 
 import msgspec
 
 from bitebyte_operator.kube import Kube, KubeError, KubeForbidden
-from bitebyte_operator.resources.naming import ZONE, Manifest
+from bitebyte_operator.model.observed import Pod
+from bitebyte_operator.resources.naming import ZONE
 
 REFRESH_S: Final = 5.0
 """Shorter than the idle requeue delay, so that the next reconciliation notices a cordon."""
@@ -34,9 +35,9 @@ class Machines:
         self._known: dict[str, Machine] = {}
         self._refresh_at_s = 0.0
 
-    async def of_pods(self, pods: Iterable[Manifest]) -> dict[str, Machine]:
+    async def of_pods(self, pods: Sequence[Pod]) -> dict[str, Machine]:
         """Returns the machines by name. It never fails, because that would block repairs."""
-        names = {name for pod in pods if (name := pod.get("spec", {}).get("nodeName"))}
+        names = {pod.node for pod in pods if pod.node}
         if names - self._known.keys() or self._monotonic() >= self._refresh_at_s:
             self._refresh_at_s = self._monotonic() + REFRESH_S
             machines = await asyncio.gather(*map(self._read, names))

@@ -7,12 +7,12 @@ from collections.abc import Awaitable, Callable, Iterable
 from typing import Final
 
 import msgspec
+from msgspec.structs import replace
 
 from bitebyte_operator import administrator, generated_key, parsing, route_faults, tls_secrets
 from bitebyte_operator.admin_client import (
     AdminClient,
     AdminError,
-    AdminNotNow,
     AdminUnreachable,
     PodAddress,
 )
@@ -106,7 +106,8 @@ class Observer:
         self._utc_now = utc_now
         self._objects: _Objects | None = None
         self._are_changes_expected = False
-        self._admin: AdminClient | None = None
+        self.admin: AdminClient | None = None
+        """The admin API client, or None until the operator has a certificate."""
         self._admin_secret_version = ""
         self._is_secret_due = True
         self._leader_id = ""
@@ -137,14 +138,9 @@ class Observer:
         """The digest of the desired StatefulSet, and the inputs that it was computed from."""
 
     async def close(self) -> None:
-        if self._admin is not None:
-            await self._admin.close()
-            self._admin = None
-
-    @property
-    def admin(self) -> AdminClient | None:
-        """The admin API client, or None until the operator has a certificate."""
-        return self._admin
+        if self.admin is not None:
+            await self.admin.close()
+            self.admin = None
 
     def expect_changes(self) -> None:
         """Forces a drift check in the next observation, even if one is already in progress."""
@@ -190,13 +186,14 @@ class Observer:
 
     async def observe(self, cluster: BarCluster, cluster_id: str | None) -> Observation:
         """Observes the cluster. Raises KubeError rather than return a partial observation."""
-        namespace, selector = cluster.namespace, Naming(cluster).selector_text
-        stateful_set, pods, claims = await asyncio.gather(
+        naming = Naming(cluster)
+        namespace, selector = cluster.namespace, naming.selector_text
+        stateful_set, listed_pods, claims = await asyncio.gather(
             self._kube.get("StatefulSet", namespace, cluster.name),
             self._kube.list("Pod", namespace, selector=selector),
             self._kube.list("PersistentVolumeClaim", namespace, selector=selector),
         )
-        own_claims = _claims(cluster, claims)
+        pods, own_claims = parsing.read_pods(listed_pods, cluster), _claims(cluster, claims)
         self._check_pruning(stateful_set, claims, own_claims)
         references = await self._references.check(cluster, own_claims)
         self._held = frozenset(filter(None, (one.reference.holds for one in references.missing)))
@@ -206,19 +203,20 @@ class Observer:
         await self._check_routes(cluster)
         is_applied = self._is_applied(cluster, cluster_id, stateful_set)
         objects = await self._compare(cluster, cluster_id, stateful_set)
-        if self._is_secret_due or self._admin is None:
-            had_certificate = self._admin is not None
+        if self._is_secret_due or self.admin is None:
+            had_certificate = self.admin is not None
             await self._connect(cluster)
-            if had_certificate and self._admin is None:  # No watch reports a deleted Secret.
+            if had_certificate and self.admin is None:  # No watch reports a deleted Secret.
                 self.expect_changes()
                 objects = await self._compare(cluster, cluster_id, stateful_set)
         # Before the members are asked, so that a slow lookup cannot age their responses.
         machines = await self._machines.of_pods(pods) if self._environment.may_read_nodes else {}
-        addresses = _addresses(cluster, pods)
-        identities = await self._identities(addresses)
+        running = [pod for pod in pods if pod.ip]
+        addresses = {pod.name: PodAddress(pod.ip, naming.pod_dns(pod.name)) for pod in running}
+        responses = await asyncio.gather(*(self._identity(pod, addresses) for pod in running))
+        identities = {one.name: one for one in responses if one is not None}
         # An unresponsive node may have switched to a new CA, so reread our certificate.
         self._is_secret_due = len(identities) < len(addresses)
-        identities |= await self._with_unready_reasons(pods, addresses, identities)
         members, leader = await self._members(addresses, identities)
         if leader is None:
             survivors = [one for one in identities.values() if one.has_data]
@@ -229,14 +227,13 @@ class Observer:
         endpoint = EndpointCheck()
         if leader is not None and isinstance(members, ConfirmedMembers):
             endpoint = await self.leader_endpoint.check(cluster, leader.ip, members.term)
-        is_ours = stateful_set is not None and Naming(cluster).owns(stateful_set)
+        own_set = None
+        if stateful_set is not None and naming.owns(stateful_set):
+            own_set = replace(parsing.read_stateful_set(stateful_set), is_applied=is_applied)
+        rejections = await self._rejections.find(cluster, own_set, pods)
         observed = Observed(
-            stateful_set=msgspec.structs.replace(
-                parsing.read_stateful_set(stateful_set), is_applied=is_applied
-            )
-            if stateful_set is not None and is_ours
-            else None,
-            pods=_pods(cluster, pods, identities, machines),
+            stateful_set=own_set,
+            pods=tuple(_with_details(pod, identities, machines) for pod in pods),
             claims=own_claims,
             members=members,
             objects_that_differ=objects.differ,
@@ -256,10 +253,8 @@ class Observer:
             missing_references=references.missing,
             unchecked_references=references.unchecked,
             release_check=release_check,
-        )
-        rejections = await self._rejections.find(cluster, observed.stateful_set, observed.pods)
-        observed = msgspec.structs.replace(
-            observed, pod_rejections=rejections, overdue_pods=self._rejections.overdue
+            pod_rejections=rejections,
+            overdue_pods=self._rejections.overdue,
         )
         observed = await self.volumes.inspect(cluster, observed)
         return Observation(observed=observed, addresses=addresses, leader=leader)
@@ -347,7 +342,7 @@ class Observer:
             if is_recent and version == known.stateful_set_version != "":
                 return known  # The fast path: the StatefulSet is unchanged since the last check.
             if is_recent and not await self._is_set_due(cluster, cluster_id, stateful_set):
-                self._objects = msgspec.structs.replace(known, stateful_set_version=version)
+                self._objects = replace(known, stateful_set_version=version)
                 return self._objects
         self._is_secret_due = True
         self._objects = await self._check_all_objects(cluster, cluster_id)
@@ -383,7 +378,11 @@ class Observer:
         self.leader_endpoint.slice = found[refs.index(("EndpointSlice", naming.leader))]
         differ: list[ObjectRef] = []
         conflicts: list[str] = []
-        await self._compare_secrets(naming, differ, conflicts)
+        try:
+            missing = await tls_secrets.find_missing(self._kube, naming, self._utc_now())
+            differ += (ObjectRef("Secret", name) for name in missing)
+        except tls_secrets.SecretConflict as error:
+            conflicts.append(str(error))
         drift = [await tls_secrets.find_drift(self._kube, naming, ref.name) for ref in differ]
         if fault := await generated_key.find_fault(self._kube, cluster):
             differ.append(ObjectRef("Secret", cluster.key_secret_name))
@@ -414,7 +413,7 @@ class Observer:
         objects = self._without_refused(differ, conflicts)
         undone = (one for one in drift if one is not None and one.ref in objects.differ)
         faults = await self._route_faults(cluster, found[refs.index(("Ingress", cluster.name))])
-        return msgspec.structs.replace(objects, drift=tuple(undone), route_faults=faults)
+        return replace(objects, drift=tuple(undone), route_faults=faults)
 
     async def _route_faults(self, cluster: BarCluster, ingress: Manifest | None) -> tuple[str, ...]:
         is_ours = ingress is not None and Naming(cluster).owns(ingress)
@@ -447,16 +446,6 @@ class Observer:
             refused=frozenset(refused),
         )
 
-    async def _compare_secrets(
-        self, naming: Naming, differ: list[ObjectRef], conflicts: list[str]
-    ) -> None:
-        try:
-            missing = await tls_secrets.find_missing(self._kube, naming, self._utc_now())
-        except tls_secrets.SecretConflict as error:
-            conflicts.append(str(error))
-        else:
-            differ.extend(ObjectRef("Secret", name) for name in missing)
-
     # Nodes --------------------------------------------------------------------------------------
 
     async def _connect(self, cluster: BarCluster) -> None:
@@ -473,58 +462,33 @@ class Observer:
         try:
             context = tls_secrets.operator_context(secret)
             # The Lease guards membership changes as well as API server writes.
-            self._admin = AdminClient(context, self._kube.before_write)
+            self.admin = AdminClient(context, self._kube.before_write)
             self._admin_ca_created_s = tls_secrets.authority_created_at(secret).timestamp()
         except CertificateUnusable:
             self.expect_changes()  # The drift check will reissue the certificate.
 
-    async def _identities(self, addresses: dict[str, PodAddress]) -> dict[str, Identity]:
-        """Returns the identities, by pod name, of the nodes that respond under their pod's name."""
-        admin = self._admin
+    async def _identity(self, pod: Pod, addresses: dict[str, PodAddress]) -> Identity | None:
+        """Returns None unless the node responds under its pod's name. A voter whose pod is not
+        ready is also asked for the reason."""
+        admin, address, identity = self.admin, addresses[pod.name], None
         if admin is None:
-            return {}
-        requests = [admin.identity(address) for address in addresses.values()]
-        responses = await _outcomes(requests)
-        return {
-            name: response
-            for name, response in zip(addresses, responses, strict=True)
-            if isinstance(response, Identity) and response.name == name
-        }
-
-    async def _with_unready_reasons(
-        self,
-        pods: list[Manifest],
-        addresses: dict[str, PodAddress],
-        identities: dict[str, Identity],
-    ) -> dict[str, Identity]:
-        """Asks the voters whose pods are not ready for the reason."""
-        admin = self._admin
-        if admin is None:
-            return {}
-        names = [
-            name
-            for one in pods
-            if (name := one["metadata"]["name"]) in identities
-            and identities[name].state == "voter"
-            and not parsing.is_pod_ready(one)
-        ]
-        responses = await _outcomes([admin.unready_reasons(addresses[name]) for name in names])
-        return {
-            name: msgspec.structs.replace(identities[name], unready_reasons=response)
-            for name, response in zip(names, responses, strict=True)
-            if not isinstance(response, AdminError)
-        }
+            return None
+        with contextlib.suppress(AdminError):
+            identity = await admin.identity(address)
+            if identity.state == "voter" and not pod.is_ready:
+                identity = replace(identity, unready_reasons=await admin.unready_reasons(address))
+        return identity if identity is not None and identity.name == pod.name else None
 
     async def _with_copies(
         self, cluster: BarCluster, address: PodAddress, survivor: Identity
     ) -> Identity:
         """Asks a member without a leader where else the cluster's data may be."""
-        admin, backup = self._admin, cluster.spec.backup
+        admin, backup = self.admin, cluster.spec.backup
         assert admin is not None, "the member has responded"
         if survivor.has_data and not cluster.is_initialized:
             with contextlib.suppress(AdminError):
                 members = await admin.members_seen_by(address)
-                survivor = msgspec.structs.replace(survivor, known_members=members)
+                survivor = replace(survivor, known_members=members)
         if backup is None:
             return survivor
         try:
@@ -532,14 +496,14 @@ class Observer:
         except AdminError:
             problem = f"{survivor.name} did not list it"
             archives = (Copy(kind="archive", place=backup.store, problem=problem),)
-        return msgspec.structs.replace(survivor, archives=archives)
+        return replace(survivor, archives=archives)
 
     async def _members(
         self, addresses: dict[str, PodAddress], identities: dict[str, Identity]
     ) -> tuple[ConfirmedMembers | MembershipUnknown, PodAddress | None]:
         """Returns the confirmed membership and the leader's address. It tries the previous leader
         first, and then each leader that the responding nodes name."""
-        admin = self._admin
+        admin = self.admin
         if not addresses:
             return MembershipUnknown(reason="NoPods"), None
         if admin is None or not identities:
@@ -552,14 +516,10 @@ class Observer:
         reported_leaders = await _outcomes(
             [admin.leader_seen_by(addresses[name]) for name in identities]
         )
-        message, is_unreachable = (
-            "",
-            all(isinstance(one, AdminUnreachable) for one in reported_leaders),
-        )
+        is_unreachable = all(isinstance(one, AdminUnreachable) for one in reported_leaders)
         for leader_id in dict.fromkeys(one for one in reported_leaders if isinstance(one, str)):
             leader = by_id.get(leader_id)
             if leader is None:
-                message = f"The leader (member {leader_id}) is not responding to the operator."
                 is_unreachable = len(identities) < len(addresses)
                 continue
             try:
@@ -567,44 +527,22 @@ class Observer:
                 self._leader_id = leader_id
                 return confirmed, leader
             except AdminError as error:
-                message = error.detail if isinstance(error, AdminNotNow) else str(error)
                 is_unreachable = isinstance(error, AdminUnreachable)
-        reason = "Unreachable" if is_unreachable else "NoLeader"
-        return MembershipUnknown(reason=reason, message=message), None
+        return MembershipUnknown(reason="Unreachable" if is_unreachable else "NoLeader"), None
 
 
 def _version_of(manifest: Manifest | None) -> str:
     return manifest["metadata"]["resourceVersion"] if manifest is not None else ""
 
 
-def _addresses(cluster: BarCluster, pods: Iterable[Manifest]) -> dict[str, PodAddress]:
-    naming = Naming(cluster)
-    found: dict[str, PodAddress] = {}
-    for manifest in pods:
-        name, ip = manifest["metadata"]["name"], parsing.pod_ip(manifest)
-        if ip and parsing.read_pod(manifest, cluster) is not None:
-            found[name] = PodAddress(ip, naming.pod_dns(name))
-    return found
-
-
-def _pods(
-    cluster: BarCluster,
-    manifests: Iterable[Manifest],
-    identities: dict[str, Identity],
-    machines: dict[str, Machine],
-) -> tuple[Pod, ...]:
-    read = (parsing.read_pod(manifest, cluster) for manifest in manifests)
-    known = (
-        msgspec.structs.replace(
-            pod,
-            identity=identities.get(pod.name),
-            zone=machines.get(pod.node, Machine()).zone or pod.zone,
-            is_node_cordoned=machines.get(pod.node, Machine()).is_cordoned,
-        )
-        for pod in read
-        if pod is not None
+def _with_details(pod: Pod, identities: dict[str, Identity], machines: dict[str, Machine]) -> Pod:
+    machine = machines.get(pod.node, Machine())
+    return replace(
+        pod,
+        identity=identities.get(pod.name),
+        zone=machine.zone or pod.zone,
+        is_node_cordoned=machine.is_cordoned,
     )
-    return tuple(sorted(known, key=lambda pod: pod.ordinal))
 
 
 def _claims(cluster: BarCluster, manifests: Iterable[Manifest]) -> tuple[Claim, ...]:

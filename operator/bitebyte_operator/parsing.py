@@ -1,6 +1,7 @@
 """Parses Kubernetes objects into the types in `model`. Pure."""
 
 import math
+from collections.abc import Iterable
 from typing import Any, Final
 
 import msgspec
@@ -37,7 +38,6 @@ class UnreadableBarCluster(Exception):
 def read_cluster(manifest: Manifest) -> BarCluster:
     """Parses a BarCluster. Raises UnreadableBarCluster or UnreadableStatus."""
     metadata = manifest["metadata"]
-    deleted = metadata.get("deletionTimestamp")
     try:
         spec = msgspec.convert(manifest.get("spec", {}), BarClusterSpec)
     except msgspec.ValidationError as error:
@@ -53,7 +53,7 @@ def read_cluster(manifest: Manifest) -> BarCluster:
         resource_version=metadata["resourceVersion"],
         generation=metadata["generation"],
         spec=spec,
-        deletion_requested_s=to_seconds(deleted) if deleted else None,
+        deletion_requested_s=_time_of(manifest, "deletionTimestamp"),
         has_finalizer=FINALIZER in metadata.get("finalizers", ()),
         requests=msgspec.convert(_annotations(manifest), AdminRequests),
         fenced_pods=tuple(fence.name for fence in status.fences),
@@ -86,13 +86,13 @@ def read_stateful_set(manifest: Manifest) -> StatefulSet:
         has_generated_key=any(KEY_SECRET in _annotations(one) for one in templates),
         is_scaled_by_others=_has_lost_replicas(metadata.get("managedFields", ())),
         added_pod_fields=_added_pod_fields(metadata.get("managedFields", ())),
-        created_s=_created_s(manifest, math.inf),
+        created_s=_time_of(manifest, "creationTimestamp") or math.inf,
     )
 
 
-def _created_s(manifest: Manifest, default: float) -> float:
-    created = manifest["metadata"].get("creationTimestamp")
-    return to_seconds(created) if created else default
+def _time_of(manifest: Manifest, field: str) -> float | None:
+    text = manifest["metadata"].get(field)
+    return to_seconds(text) if text else None
 
 
 def _added_pod_fields(managers: list[Manifest]) -> tuple[str, ...]:
@@ -138,19 +138,21 @@ def read_pod(manifest: Manifest, cluster: BarCluster) -> Pod | None:
     if ordinal is None or not (is_ours or is_orphan):
         return None
     ready = _condition(status, "Ready")
-    is_ready = is_pod_ready(manifest)
+    is_ready = ready.get("status") == "True"
     changed = ready.get("lastTransitionTime") or metadata.get("creationTimestamp")
     away_since_s = to_seconds(changed) if changed and not is_ready else None
     reason, message, waiting = first_wait(status)
-    containers = manifest.get("spec", {}).get("containers", ())
-    sidecars = manifest.get("spec", {}).get("initContainers", ())
+    states = {one["name"]: one.get("state", {}) for one in status.get("containerStatuses", ())}
+    containers = containers_of(manifest)
+    node = containers.get("node", {})
+    variables = {one["name"]: one.get("value", "") for one in node.get("env", ())}
     return Pod(
         name=metadata["name"],
         uid=metadata["uid"],
         resource_version=metadata["resourceVersion"],
         ordinal=ordinal,
         revision=metadata.get("labels", {}).get("controller-revision-hash", ""),
-        phase=status.get("phase", "Unknown"),
+        ip=status.get("podIP", "") if "running" in states.get("node", {}) else "",
         is_ready=is_ready,
         ready_since_s=to_seconds(ready["lastTransitionTime"]) if is_ready else None,
         away_since_s=away_since_s,
@@ -166,25 +168,25 @@ def read_pod(manifest: Manifest, cluster: BarCluster) -> Pod | None:
         and _condition(status, "ContainersReady").get("status") == "True",
         zone=metadata.get("labels", {}).get(ZONE, ""),
         is_deleting="deletionTimestamp" in metadata,
-        gone_by_s=to_seconds(metadata["deletionTimestamp"])
-        if "deletionTimestamp" in metadata
-        else None,
-        image=next(
-            (container["image"] for container in containers if container["name"] == "node"), ""
-        ),
-        postgres_image=next(
-            (container["image"] for container in sidecars if container["name"] == "postgres"), ""
-        ),
-        backup_store=next(
-            (
-                variable.get("value", "")
-                for container in containers
-                for variable in container.get("env", ())
-                if variable["name"] == "BITEBYTE_BACKUP_STORE"
-            ),
-            "",
-        ),
+        gone_by_s=_time_of(manifest, "deletionTimestamp"),
+        image=node.get("image", ""),
+        postgres_image=containers.get("postgres", {}).get("image", ""),
+        backup_store=variables.get("BITEBYTE_BACKUP_STORE", ""),
     )
+
+
+def read_pods(manifests: Iterable[Manifest], cluster: BarCluster) -> tuple[Pod, ...]:
+    """Returns the cluster's own pods, sorted by ordinal."""
+    pods = filter(None, (read_pod(manifest, cluster) for manifest in manifests))
+    return tuple(sorted(pods, key=lambda pod: pod.ordinal))
+
+
+def containers_of(pod: Manifest) -> dict[str, Manifest]:
+    """Returns the containers and init containers of a pod or pod template, by name."""
+    spec = pod.get("spec", {})
+    return {
+        one["name"]: one for one in (*spec.get("initContainers", ()), *spec.get("containers", ()))
+    }
 
 
 def read_claim(manifest: Manifest, cluster: BarCluster) -> Claim | None:
@@ -213,7 +215,7 @@ def read_claim(manifest: Manifest, cluster: BarCluster) -> Claim | None:
         growth_refusal=f"its PVC reports {failed['type']}" if failed else "",
         volume_name="" if is_volume_gone else manifest.get("spec", {}).get("volumeName", ""),
         is_lost=is_volume_gone,
-        created_s=_created_s(manifest, 0.0),
+        created_s=_time_of(manifest, "creationTimestamp") or 0.0,
     )
 
 
@@ -221,17 +223,6 @@ def _requested_storage(claim: Manifest) -> tuple[int, str | None]:
     spec = claim.get("spec", {})
     size = spec.get("resources", {}).get("requests", {}).get("storage")
     return to_bytes(size), spec.get("storageClassName")
-
-
-def is_pod_ready(manifest: Manifest) -> bool:
-    return _condition(manifest.get("status", {}), "Ready").get("status") == "True"
-
-
-def pod_ip(manifest: Manifest) -> str:
-    """Returns the pod's IP address, or "" if it has none or its node container is not running."""
-    status = manifest.get("status", {})
-    states = {one["name"]: one.get("state", {}) for one in status.get("containerStatuses", ())}
-    return status.get("podIP", "") if "running" in states.get("node", {}) else ""
 
 
 def controller_of(manifest: Manifest) -> Manifest | None:

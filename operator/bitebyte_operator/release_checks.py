@@ -8,8 +8,8 @@ import msgspec
 from bitebyte_operator import parsing
 from bitebyte_operator.kube import Kube, KubeRefused
 from bitebyte_operator.model.cluster import BarCluster
+from bitebyte_operator.model.observed import Pod
 from bitebyte_operator.model.releases import CheckRun, Images, Release, ReleaseCheck
-from bitebyte_operator.model.steps import EndReleaseCheck, StartReleaseCheck
 from bitebyte_operator.pod_rejections import rejection_of
 from bitebyte_operator.resources.naming import Manifest, Naming
 from bitebyte_operator.resources.release_check import (
@@ -53,7 +53,7 @@ class ReleaseChecks:
         self._retry_at_s = 0.0
 
     async def observe(
-        self, cluster: BarCluster, stateful_set: Manifest | None, pods: Sequence[Manifest]
+        self, cluster: BarCluster, stateful_set: Manifest | None, pods: Sequence[Pod]
     ) -> ReleaseCheck:
         accepted = cluster.accepted_images or _running_images(cluster, stateful_set, pods)
         is_new = accepted is not None and accepted.node != cluster.spec.image
@@ -89,17 +89,8 @@ class ReleaseChecks:
             rejection = rejection_of(pod_name, events)
         return ReleaseCheck(held_images=self.held_images, run=run, rejection=rejection)
 
-    async def execute(self, step: StartReleaseCheck | EndReleaseCheck, cluster: BarCluster) -> None:
-        """The next observation reports a rejected start."""
-        if isinstance(step, EndReleaseCheck):
-            await self._kube.delete(
-                "StatefulSet",
-                cluster.namespace,
-                step.name,
-                uid=step.uid,
-                resource_version=step.resource_version,
-            )
-            return
+    async def start(self, cluster: BarCluster) -> None:
+        """The next observation reports a rejection."""
         try:
             await self._kube.create(build_release_check(cluster))
         except KubeRefused as error:
@@ -119,22 +110,20 @@ class ReleaseChecks:
 
 
 def _running_images(
-    cluster: BarCluster, stateful_set: Manifest | None, pods: Sequence[Manifest]
+    cluster: BarCluster, stateful_set: Manifest | None, pods: Sequence[Pod]
 ) -> Images | None:
     """Returns the images of a cluster whose status names none, as that of release 9 does not. A pod
     counts before the template, because the earlier operator may have begun an unchecked rollout."""
     if stateful_set is None or not Naming(cluster).owns(stateful_set):
         return None
     revision = parsing.read_stateful_set(stateful_set).update_revision
-    for pod in (parsing.read_pod(one, cluster) for one in pods):
-        if pod is not None and pod.revision != revision and pod.image != cluster.spec.image:
+    for pod in pods:
+        if pod.revision != revision and pod.image != cluster.spec.image:
             return Images(node=pod.image, postgres=pod.postgres_image)
-    template = stateful_set["spec"]["template"]["spec"]
-    containers = (*template.get("initContainers", ()), *template["containers"])
-    images = {one["name"]: one["image"] for one in containers}
-    if not images.keys() >= {"node", "postgres"}:
+    containers = parsing.containers_of(stateful_set["spec"]["template"])
+    if not containers.keys() >= {"node", "postgres"}:
         return None
-    return Images(node=images["node"], postgres=images["postgres"])
+    return Images(node=containers["node"]["image"], postgres=containers["postgres"]["image"])
 
 
 def read_run(check: Manifest, pod_status: Manifest, cluster: BarCluster) -> CheckRun:

@@ -45,12 +45,7 @@ def status_patch(cluster: BarCluster, record: StatusRecord) -> Manifest:
     return {
         "apiVersion": "bitebyte.io/v1alpha1",
         "kind": "BarCluster",
-        "metadata": {
-            "name": cluster.name,
-            "namespace": cluster.namespace,
-            "uid": cluster.uid,
-            "resourceVersion": cluster.resource_version,
-        },
+        "metadata": {"name": cluster.name, "namespace": cluster.namespace, **cluster.preconditions},
         "status": write_status(record),
     }
 

@@ -70,18 +70,12 @@ class Volumes:
             change = {"metadata": metadata, "spec": {"persistentVolumeReclaimPolicy": "Retain"}}
             if not step.volume.is_kept:
                 await self._kube.merge("PersistentVolume", "", step.volume.name, change)
-        await self._kube.delete(
-            "PersistentVolumeClaim",
-            cluster.namespace,
-            step.name,
-            uid=step.uid,
-            resource_version=step.resource_version,
-        )
+        await self._kube.delete("PersistentVolumeClaim", cluster.namespace, step)
 
     async def grow(self, step: GrowClaim, cluster: BarCluster) -> None:
         """Requests a larger PVC. A rejection is not raised, but reported by later observations."""
         change = {
-            "metadata": {"uid": step.uid, "resourceVersion": step.resource_version},
+            "metadata": step.preconditions,
             "spec": {"resources": {"requests": {"storage": step.size}}},
         }
         try:

@@ -106,7 +106,6 @@ def pod(
         resource_version=f"9{ordinal}",
         ordinal=ordinal,
         revision="new" if new else "old",
-        phase="Running",
         is_ready=ready,
         ready_since_s=ready_since_s if ready else None,
         waiting_reason=waiting,

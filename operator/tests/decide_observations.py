@@ -131,7 +131,6 @@ def _seen_pod(n: int, node: Node, world: World, scenario: Scenario) -> Pod:
         resource_version=pod_version(node),
         ordinal=n,
         revision=f"t{node.template}",
-        phase="Running",
         is_ready=is_up and not is_quorum_lost_for_good(world, scenario),
         ready_since_s=0.0 if is_up else None,
         away_since_s=None if is_up else NOW_S - AGE_S,

@@ -300,9 +300,9 @@ async def test_replace_member_is_idempotent_and_removes_the_lost_member(scene: S
         members = (await scene.observe()).observed.members
         assert isinstance(members, ConfirmedMembers)
         assert {member.id: member.replaces for member in members.members} == {
-            "100": "",
-            "101": "",
-            "102": "",
+            "100": None,
+            "101": None,
+            "102": None,
             new.member_id: "102",
         }
     scene.members.is_promoting = True

@@ -13,7 +13,7 @@ from bitebyte_operator.model.observed import Observed
 from bitebyte_operator.model.steps import TransferLeader, Wait
 
 CORDONS = {"x": True, ".": False, "?": None}
-PODS = [{"spec": {"nodeName": "a"}}]
+PODS = [replace(pod(0), node="a")]
 
 
 def cordoned(machines: str, *, leader: int = 0, down: int = -1, outdated: int = -1) -> Observed:

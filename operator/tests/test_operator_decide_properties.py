@@ -104,7 +104,6 @@ def pods_of(draw: st.DrawFn) -> tuple[Pod, ...]:
             resource_version=f"version-{ordinal}",
             ordinal=ordinal,
             revision=draw(REVISIONS),
-            phase="Running",
             is_ready=is_ready,
             ready_since_s=draw(MOMENTS) if is_ready else None,
             waiting_reason="" if is_ready else draw(REASONS),

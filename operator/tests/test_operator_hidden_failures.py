@@ -255,7 +255,7 @@ def test_a_joining_pod_may_be_unschedulable_for_a_minute() -> None:
 
 
 def test_a_pvc_that_gets_no_volume_is_named_after_a_minute() -> None:
-    waiting = replace(pod(0, ready=False), phase="Pending", node="", away_since_s=NOW_S)
+    waiting = replace(pod(0, ready=False), node="", away_since_s=NOW_S)
     seen = replace(observation([waiting], UNREACHABLE), claims=(claim(0, storage_class="slow"),))
     early, late = (decided(barcluster(), seen, NOT_BOOTSTRAPPED, now_s=NOW_S + s) for s in (59, 60))
     assert not warnings_of(early)

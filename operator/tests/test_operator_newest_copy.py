@@ -37,6 +37,7 @@ from bitebyte_operator.model.decision import Decision
 from bitebyte_operator.model.observed import Pod, RestoreReport
 from bitebyte_operator.model.steps import LatchClusterId, LatchRecovery, SetReplicas
 from bitebyte_operator.parsing import read_pod
+from bitebyte_operator.timestamps import to_seconds
 
 LINEAGE = f"{int(CLUSTER_ID):016x}"
 STORE = {"store": "s3://bucket/owl", "secretName": "backups"}
@@ -103,7 +104,13 @@ def test_recovery_uses_the_store_as_the_member_with_the_newest_log_sees_it(
 ) -> None:
     """Of five members, two survive, two have lost their disks and one does not respond."""
     pods = [
-        survivor(ordinal, last_term=term, last_index=index, archives=view, applied_at=UNTIL)
+        survivor(
+            ordinal,
+            last_term=term,
+            last_index=index,
+            archives=view,
+            applied_at_ms=int(to_seconds(UNTIL)) * 1000,
+        )
         for ordinal, ((term, index), view) in enumerate(views.items())
     ]
     pods += [pod(n, id=f"90{n}", state="outsider", ready=False, answers=True) for n in (2, 3)]

@@ -36,6 +36,7 @@ from bitebyte_operator.model.backups import (
 )
 from bitebyte_operator.model.cluster import BarCluster
 from bitebyte_operator.model.decision import Event
+from bitebyte_operator.model.object_version import ObjectVersion
 from bitebyte_operator.ownership import find_owner
 from bitebyte_operator.resources.naming import Manifest, Naming
 from bitebyte_operator.resources.owned import OperatorEnvironment
@@ -171,13 +172,8 @@ class BackupRunner:
             except KubeRefused as error:
                 plan = schedules.after_refusal(schedule, plan, str(error), now)
         for old in (one.metadata for one in plan.delete):
-            await self._kube.delete(
-                "BarBackup",
-                old.namespace,
-                old.name,
-                uid=old.uid,
-                resource_version=old.resource_version,
-            )
+            version = ObjectVersion(old.name, old.uid, old.resource_version)
+            await self._kube.delete("BarBackup", old.namespace, version)
         await self._write(schedule, plan.status)
 
     async def _has_another_operator(self, cluster: Manifest | None) -> bool:
@@ -191,7 +187,7 @@ class BackupRunner:
     ) -> BackupResponse:
         naming = Naming(cluster)
         pods = await self._kube.list("Pod", cluster.namespace, selector=naming.selector_text)
-        ip = next((parsing.pod_ip(pod) for pod in pods if pod["metadata"]["name"] == member), "")
+        ip = next((pod.ip for pod in parsing.read_pods(pods, cluster) if pod.name == member), "")
         secret = await self._kube.get("Secret", cluster.namespace, f"{cluster.name}-{OPERATOR_TLS}")
         if not ip or secret is None or not naming.owns(secret):
             return BackupResponse("silent")

@@ -5,7 +5,6 @@ from typing import Final
 import msgspec
 
 from bitebyte_operator.decide.situation import Situation, quorum_of
-from bitebyte_operator.decide.status import LAG_UNKNOWN
 from bitebyte_operator.model.observed import Member
 from bitebyte_operator.model.status import INITIALIZED, MemberRecord, StatusRecord
 
@@ -43,13 +42,5 @@ def _may_have_data(voter: Member, situation: Situation) -> bool:
 
 
 def _record(voter: Member) -> MemberRecord:
-    return MemberRecord(
-        name=voter.name,
-        member_id=voter.id,
-        role=voter.state.capitalize(),
-        ready=False,
-        healthy=False,
-        lag=LAG_UNKNOWN,
-        version=voter.version,
-        node="",
-    )
+    role, version = voter.state.capitalize(), voter.version or ""
+    return MemberRecord(name=voter.name, member_id=voter.id, role=role, version=version)

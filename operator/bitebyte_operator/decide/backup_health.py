@@ -8,7 +8,7 @@ from bitebyte_operator.decide.own_backup import is_in_store, own_backup
 from bitebyte_operator.decide.situation import Situation
 from bitebyte_operator.decide.verdict import ConditionState, Degradation
 from bitebyte_operator.model.cluster import BackupSpec
-from bitebyte_operator.model.observed import BackupHealth, Identity
+from bitebyte_operator.model.observed import BackupHealth
 from bitebyte_operator.model.status import BACKED_UP, OwnBackup
 from bitebyte_operator.timestamps import to_text
 
@@ -34,7 +34,7 @@ def backed_up(situation: Situation) -> ConditionState | None:
     if backup is None:
         return None
     health = _reported(situation)
-    leader = situation.pod_of(situation.leader) if situation.leader is not None else None
+    leader = situation.leader_pod
     # The leader reports on the store that its pod was started with.
     store = (leader.backup_store if leader is not None else "") or backup.store
     pending = "" if store == backup.store else f"The leader does not use {backup.store} yet."
@@ -86,17 +86,12 @@ def last_verified_backup_s(situation: Situation) -> float | None:
 
 
 def _reported(situation: Situation) -> BackupHealth | None:
-    leader = _leader_identity(situation)
+    leader = situation.leader_identity
     return None if leader is None else leader.backups
 
 
-def _leader_identity(situation: Situation) -> Identity | None:
-    pod = situation.pod_of(situation.leader) if situation.leader is not None else None
-    return None if pod is None else pod.identity
-
-
 def _gap_message(situation: Situation) -> str:
-    leader = _leader_identity(situation)
+    leader = situation.leader_identity
     window = None if leader is None else leader.recovery_window
     if window is None or not window.gap_to_s:
         return ""
@@ -152,7 +147,7 @@ def _taken_message(situation: Situation, store: str, spec: BackupSpec) -> str:
 
 
 def _shared_message(situation: Situation, store: str) -> str:
-    leader = _leader_identity(situation)
+    leader = situation.leader_identity
     others = ", ".join(leader.store_shared_with if leader is not None else ()) or "unknown"
     return (
         f"Another running cluster (lineage {others}) also backs up to {store}. Every restore from "

@@ -14,13 +14,12 @@ from bitebyte_operator.decide.own_backup import own_backup
 from bitebyte_operator.decide.restores import start_over_advice
 from bitebyte_operator.decide.situation import Situation
 from bitebyte_operator.decide.verdict import Plan, Refusal, Verdict
-from bitebyte_operator.model.observed import Claim, Identity, Pod
+from bitebyte_operator.model.observed import Claim, Identity
 from bitebyte_operator.model.steps import (
     DeletePod,
     LatchBootstrap,
     LatchClusterId,
     OrderBootstrap,
-    Step,
     Wait,
 )
 
@@ -33,7 +32,8 @@ def latch_the_cluster_id(situation: Situation) -> Verdict | Refusal | None:
     if any(claim.is_deleting for claim in claims):
         wait = Wait("PVCs with the same names are being deleted")
         return Verdict(
-            step=wait, plan=_creating("Waiting for older PVCs with the same names to be deleted.")
+            step=wait,
+            plan=Plan("Create", "", "Waiting for older PVCs with the same names to be deleted."),
         )
     found = situation.stateful_set
     claims = tuple(claim for claim in claims if claim.retired_member is None) or claims
@@ -42,11 +42,11 @@ def latch_the_cluster_id(situation: Situation) -> Verdict | Refusal | None:
     if len(known) > 1:
         return Verdict(
             step=Wait("the PVCs belong to several clusters"),
-            plan=_creating(_conflicting_ids_message(known, claims)),
+            plan=Plan("Create", "", _conflicting_ids_message(known, claims)),
         )
     return Verdict(
         step=LatchClusterId(next(iter(known), None) or situation.fresh_cluster_id),
-        plan=_creating("Assigning the cluster ID."),
+        plan=Plan("Create", "", "Assigning the cluster ID."),
     )
 
 
@@ -71,7 +71,8 @@ def begin_the_cluster_once(situation: Situation) -> Verdict | None:
         return None  # The existing members resume once enough of them are running.
     outdated = situation.outdated_pods
     if outdated:
-        return Verdict(step=_recreate_pod(outdated[0]), plan=_creating("Recreating the first pod."))
+        step = DeletePod.for_pod(outdated[0], "its template changed before bootstrap")
+        return Verdict(step=step, plan=Plan("Create", "", "Recreating the first pod."))
     name = situation.desired.pod_name(0)
     pod = situation.pods.get(name)
     identity = pod.identity if pod is not None and not pod.is_deleting else None
@@ -87,7 +88,7 @@ def begin_the_cluster_once(situation: Situation) -> Verdict | None:
         return _wait(interrupted_bootstrap_message(situation) or "")
     return Verdict(
         step=OrderBootstrap(name, identity.cluster_id, identity.member_id),
-        plan=_creating(f"Bootstrapping the cluster on {name}.", name, identity.member_id),
+        plan=Plan("Create", name, f"Bootstrapping the cluster on {name}.", identity.member_id),
     )
 
 
@@ -116,19 +117,9 @@ def _latch(identity: Identity, name: str) -> Verdict:
         return _wait(f"{name} is already a member. Waiting for its cluster to elect a leader.")
     return Verdict(
         step=LatchBootstrap(identity.member_id),
-        plan=_creating(f"{name} will bootstrap the cluster.", name, identity.member_id),
-    )
-
-
-def _recreate_pod(pod: Pod) -> Step:
-    return DeletePod(
-        pod.name, pod.uid, pod.resource_version, "its template changed before bootstrap"
+        plan=Plan("Create", name, f"{name} will bootstrap the cluster.", identity.member_id),
     )
 
 
 def _wait(message: str) -> Verdict:
-    return Verdict(step=Wait(message), plan=_creating(message))
-
-
-def _creating(message: str, member: str = "", member_id: str = "") -> Plan:
-    return Plan(type="Create", member=member, member_id=member_id, message=message)
+    return Verdict(step=Wait(message), plan=Plan("Create", "", message))

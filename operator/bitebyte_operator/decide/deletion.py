@@ -64,7 +64,7 @@ def _is_ours(claim: Claim, situation: Situation) -> bool:
 def _deleting(
     situation: Situation, step: Step, message: str, *, member: str = "", evidence: str = ""
 ) -> Verdict:
-    plan = Plan(type="Delete", member=member, message=message, evidence=evidence)
+    plan = Plan("Delete", member, message, evidence=evidence)
     return Verdict(step=step, plan=plan)
 
 

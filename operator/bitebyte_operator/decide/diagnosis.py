@@ -12,7 +12,6 @@ from bitebyte_operator.decide.crashes import describe_crash
 from bitebyte_operator.decide.deleted_volumes import deleted_volume_degradations
 from bitebyte_operator.decide.encryption import encryption_degradations
 from bitebyte_operator.decide.halted_members import halt_degradations
-from bitebyte_operator.decide.managed_settings import settings_degradations
 from bitebyte_operator.decide.single_sign_on import oidc_degradations
 from bitebyte_operator.decide.situation import Situation, quorum_of
 from bitebyte_operator.decide.verdict import Degradation
@@ -86,8 +85,7 @@ def degradations(
         *_new_pod_degradations(situation, operation),
         *_edited_template_degradations(situation),
         *encryption_degradations(situation),
-        *_setup_degradations(situation),
-        *settings_degradations(situation),
+        *_settings_degradations(situation),
         *backup_degradations(situation),
         *oidc_degradations(situation),
         *_stuck_step_degradations(situation),
@@ -331,19 +329,20 @@ def _reported_message(reason: str, pod: Pod, situation: Situation) -> str:
     return next((one.message for one in same), "")
 
 
-def _setup_degradations(situation: Situation) -> Iterator[Degradation]:
-    secret = situation.desired.spec.administrator_secret_name
-    pod = situation.pod_of(situation.leader) if secret and situation.leader else None
-    # An outdated pod may still have another Secret mounted.
+def _settings_degradations(situation: Situation) -> Iterator[Degradation]:
+    """Reports the settings that the leader cannot apply. A rollout may be the fix."""
+    spec, pod = situation.desired.spec, situation.leader_pod
+    # An outdated pod may not have the file or the Secret mounted yet.
     if pod is None or pod.identity is None or situation.is_outdated(pod):
         return
-    if problem := pod.identity.setup_problem:
-        yield Degradation(
-            reason="SetupFailed",
-            message=f"Secret {secret} (spec.administratorSecretName) cannot be used: "
-            f"{problem.rstrip('.')}.",
-            is_obstacle=False,
-        )
+    if (secret := spec.administrator_secret_name) and (problem := pod.identity.setup_problem):
+        text = f"Secret {secret} (spec.administratorSecretName) cannot be used"
+        message = f"{text}: {problem.rstrip('.')}."
+        yield Degradation(reason="SetupFailed", message=message, is_obstacle=False)
+    problem = pod.identity.settings_problem
+    if problem and spec.has_managed_settings and not situation.is_applying:
+        message = f"spec.mail or spec.policies is not in effect: {problem.rstrip('.')}."
+        yield Degradation(reason="SettingsRejected", message=message, is_obstacle=False)
 
 
 def _membership_degradations(

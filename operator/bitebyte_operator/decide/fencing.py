@@ -27,7 +27,7 @@ def fence_as_requested(situation: Situation) -> Verdict | Refusal | None:
             continue
         if not situation.is_leader(voter) and not stop_blocker(situation, voter):
             # A new pod sees the ConfigMap change at once; a running pod takes a minute.
-            step = DeletePod(pod.name, pod.uid, pod.resource_version, "it is fenced", voter.id)
+            step = DeletePod.for_pod(pod, "it is fenced", unless_leader=voter.id)
             return Verdict(step=step, keeps_operation=True)
     wanted = situation.desired.requests.pods_to_fence
     name = next((one for one in wanted if not situation.is_fenced(one)), None)

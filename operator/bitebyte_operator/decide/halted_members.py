@@ -58,8 +58,8 @@ def upgrade_halted_pods(situation: Situation) -> Verdict | None:
             reason = "it has halted and its template is outdated"
             message = f"Restarting {pod.name}, which has halted, with the new template."
             return Verdict(
-                step=DeletePod(pod.name, pod.uid, pod.resource_version, reason),
-                plan=Plan(type="Upgrade", member=pod.name, message=message),
+                step=DeletePod.for_pod(pod, reason),
+                plan=Plan("Upgrade", pod.name, message),
             )
     return None
 

@@ -93,7 +93,7 @@ def stop_all_pods_for_a_new_image(situation: Situation) -> Verdict | None:
     message = f"Stopping all members, to start them with version {release.version}."
     return Verdict(
         step=SetReplicas(0, found.uid, found.resource_version),
-        plan=Plan(type="Upgrade", message=message),
+        plan=Plan("Upgrade", "", message),
     )
 
 

@@ -1,7 +1,7 @@
 """The rules that transfer leadership: on request, and away from a cordoned machine."""
 
 from bitebyte_operator.decide import remedies
-from bitebyte_operator.decide.safety_checks import is_change_in_flight
+from bitebyte_operator.decide.safety_checks import is_change_in_flight, next_leaders
 from bitebyte_operator.decide.situation import Situation
 from bitebyte_operator.decide.verdict import Refusal, Verdict
 from bitebyte_operator.model.admin_requests import TRANSFER
@@ -31,25 +31,18 @@ def leave_a_cordoned_machine(situation: Situation) -> Verdict | None:
     """Transfers leadership before a drain evicts the leader. The successor's machine must be known
     to be schedulable, so leadership stays put if all are cordoned. This is the last rule, so that
     it cannot undo a transfer that another rule needs."""
-    leader = situation.leader
-    pod = situation.pod_of(leader) if leader is not None else None
+    leader, pod = situation.leader, situation.leader_pod
     if leader is None or pod is None or not pod.is_node_cordoned:
         return None
     if pod.is_deleting or is_change_in_flight(situation):  # A leader that stops hands over itself.
         return None
-    successors = [
-        voter
-        for voter in situation.voters
-        if (other := situation.pod_of(voter)) is not None
-        and other.is_node_cordoned is False
-        and other.is_ready
-        and not (other.is_deleting or situation.is_claim_deleting(other))
-        and situation.is_fit(voter)
-    ]
-    successor = min(successors, key=lambda voter: (voter.lag or 0, voter.name), default=None)
-    if successor is None:
-        return None
-    return Verdict(step=TransferLeader(leader.id, successor.id, successor.name))
+    for voter in next_leaders(situation):
+        other = situation.pod_of(voter)
+        if other is None or other.is_deleting or situation.is_claim_deleting(other):
+            continue
+        if other.is_ready and other.is_node_cordoned is False:
+            return Verdict(step=TransferLeader(leader.id, voter.id, voter.name))
+    return None
 
 
 def _refusal(text: str, situation: Situation) -> Refusal:

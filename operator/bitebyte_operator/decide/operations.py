@@ -1,5 +1,7 @@
 """Tracks the operation in progress and its deadline (safety rules 9 and 10)."""
 
+import msgspec
+
 from bitebyte_operator.decide.situation import Situation
 from bitebyte_operator.decide.verdict import Plan, Verdict
 from bitebyte_operator.model.status import Operation
@@ -14,35 +16,24 @@ def operation_after(situation: Situation, verdict: Verdict) -> Operation | None:
 
 def _continued_or_new(situation: Situation, plan: Plan) -> Operation:
     recorded = situation.recorded_operation
-    settings_only = plan.type == "Upgrade" and situation.is_settings_change
-    if recorded is None or not _is_same_operation(recorded, plan, situation.desired.generation):
-        return Operation(
-            type=plan.type,
-            member=plan.member,
-            member_id=plan.member_id,
-            started_s=situation.now_s,
-            deadline_s=situation.now_s + situation.desired.spec.progress_deadline_seconds,
-            generation=situation.desired.generation,
-            message=plan.message,
-            evidence=plan.evidence,
-            settings_only=settings_only,
-        )
-    return Operation(
-        type=plan.type,
-        member=plan.member,
-        member_id=plan.member_id or recorded.member_id,
-        started_s=recorded.started_s,
-        deadline_s=recorded.deadline_s,
-        generation=recorded.generation,
-        message=plan.message,
-        evidence=plan.evidence or recorded.evidence,
-        settings_only=settings_only,
+    new = Operation(
+        **msgspec.structs.asdict(plan),
+        started_s=situation.now_s,
+        deadline_s=situation.now_s + situation.desired.spec.progress_deadline_seconds,
+        generation=situation.desired.generation,
+        settings_only=plan.type == "Upgrade" and situation.is_settings_change,
+    )
+    if recorded is None or not _continues(new, recorded):
+        return new
+    return msgspec.structs.replace(
+        recorded,
+        member_id=new.member_id or recorded.member_id,
+        message=new.message,
+        settings_only=new.settings_only,
     )
 
 
-def _is_same_operation(recorded: Operation, plan: Plan, generation: int) -> bool:
-    return (recorded.type, recorded.member, recorded.generation) == (
-        plan.type,
-        plan.member,
-        generation,
-    ) and plan.evidence in ("", recorded.evidence)
+def _continues(new: Operation, recorded: Operation) -> bool:
+    is_same_work = (new.type, new.member) == (recorded.type, recorded.member)
+    has_same_evidence = new.evidence in ("", recorded.evidence)
+    return is_same_work and has_same_evidence and new.generation == recorded.generation

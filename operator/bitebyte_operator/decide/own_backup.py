@@ -52,7 +52,7 @@ def _is_rolling_out(situation: Situation) -> bool:
 
 
 def _leader_reports_backup(situation: Situation, spec: BackupSpec) -> bool:
-    pod = situation.pod_of(situation.leader) if situation.leader is not None else None
+    pod = situation.leader_pod
     if pod is None or pod.identity is None or pod.backup_store not in ("", spec.store):
         return False
     health = pod.identity.backups

@@ -17,17 +17,11 @@ def touch_nothing_without_a_leader(situation: Situation) -> Verdict | None:
         return None
     for pod in situation.outdated_pods:
         if _is_not_running(pod, situation):
-            step = DeletePod(
-                pod.name,
-                pod.uid,
-                pod.resource_version,
-                "it is not running and its template is outdated",
-            )
+            step = DeletePod.for_pod(pod, "it is not running and its template is outdated")
             plan = Plan(
-                type="Upgrade",
-                member=pod.name,
-                message=f"Recreating {pod.name}, which is not running and has an outdated "
-                "template.",
+                "Upgrade",
+                pod.name,
+                f"Recreating {pod.name}, which is not running and has an outdated template.",
             )
             return Verdict(step=step, plan=plan)
     return Verdict(step=Wait("no leader has confirmed the membership"), keeps_operation=True)

@@ -14,7 +14,6 @@ from bitebyte_operator.decide.situation import Situation
 from bitebyte_operator.decide.verdict import Plan, Verdict
 from bitebyte_operator.decide.volume_replacement import release
 from bitebyte_operator.model.copies import Copy, choose_copy, describe_risks
-from bitebyte_operator.model.observed import Identity
 from bitebyte_operator.model.status import CopyRecord, Recovery, RecoveryOffer, Survivor
 from bitebyte_operator.model.steps import (
     AdoptClaim,
@@ -58,7 +57,7 @@ def recovery_offer(situation: Situation) -> RecoveryOffer | None:
         token=token[:TOKEN_LENGTH],
         survivor=survivor.place,
         message=_offer_message(situation, survivor, newest, archives[:LINEAGES_MAX]),
-        survivors=tuple(map(_survivor_record, situation.survivors)),
+        survivors=msgspec.convert(situation.survivors, tuple[Survivor, ...], from_attributes=True),
         copies=tuple(_copy_record(one, is_chosen=one is newest) for one in copies),
     )
 
@@ -96,28 +95,9 @@ def _offer_message(
     return " ".join([f"{holds}.", loss, *describe_risks(archives, newest)[:RISKS_MAX]])
 
 
-def _survivor_record(identity: Identity) -> Survivor:
-    return Survivor(
-        name=identity.name,
-        member_id=identity.member_id,
-        last_term=identity.last_term,
-        last_index=identity.last_index,
-        commit_index=identity.commit_index,
-        applied_at=identity.applied_at,
-    )
-
-
 def _copy_record(copy: Copy, *, is_chosen: bool) -> CopyRecord:
-    return CopyRecord(
-        kind=copy.kind,
-        place=copy.place,
-        lineage=copy.lineage,
-        last_term=copy.last_term,
-        last_index=copy.last_index,
-        last_change=copy.last_change,
-        problem=copy.problem,
-        chosen=is_chosen,
-    )
+    record = msgspec.convert(copy, CopyRecord, from_attributes=True)
+    return msgspec.structs.replace(record, chosen=is_chosen)
 
 
 def recover_as_acknowledged(situation: Situation) -> Verdict | None:
@@ -166,7 +146,7 @@ def _delete_pods(recovery: Recovery, situation: Situation) -> Step | None:
         is_forced = pod.name in recovery.away or situation.is_stranded(pod)
         if is_forced or not pod.is_deleting:
             why = "its cluster is being rebuilt"
-            return DeletePod(pod.name, pod.uid, pod.resource_version, why, is_forced=is_forced)
+            return DeletePod.for_pod(pod, why, is_forced=is_forced)
     return Wait("pods are stopping") if pods or found is not None else None
 
 
@@ -183,4 +163,4 @@ def _adopt_or_release_claims(
 
 
 def _recovering(step: Step, recovery: Recovery, message: str) -> Verdict:
-    return Verdict(step=step, plan=Plan(type="Recover", member=recovery.survivor, message=message))
+    return Verdict(step=step, plan=Plan("Recover", recovery.survivor, message))

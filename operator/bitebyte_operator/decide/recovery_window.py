@@ -3,8 +3,8 @@
 from typing import Final
 
 from bitebyte_operator.decide.situation import Situation
-from bitebyte_operator.model.observed import Identity, WindowReport
-from bitebyte_operator.model.status import LogGap, RecoveryWindow
+from bitebyte_operator.model.observed import WindowReport
+from bitebyte_operator.model.status import ArchivePeriod
 from bitebyte_operator.timestamps import to_text
 
 REFRESH_S: Final = 60
@@ -13,14 +13,14 @@ _HARMLESS_PROBLEMS: Final = (None, "failed", "store_shared")
 """These leave the cluster's earlier backups intact. Any other problem puts them in doubt."""
 
 
-def recovery_window(situation: Situation) -> RecoveryWindow | None:
+def recovery_window(situation: Situation) -> ArchivePeriod | None:
     """Returns the window that the leader reports, or the recorded one while there is no leader."""
     backup, recorded = situation.desired.spec.backup, situation.status.recovery_window
     if backup is None:
         return None
     if recorded is not None and recorded.store != backup.store:
         recorded = None
-    if _leader_identity(situation) is None:
+    if situation.leader_identity is None:
         return recorded
     reported = _reliable_report(situation, backup.store)
     if reported is None:
@@ -32,10 +32,10 @@ def recovery_window(situation: Situation) -> RecoveryWindow | None:
         and recorded.last_s <= reported.last_s
     ):
         return recorded
-    return RecoveryWindow(store=backup.store, first_s=reported.first_s, last_s=reported.last_s)
+    return ArchivePeriod(store=backup.store, first_s=reported.first_s, last_s=reported.last_s)
 
 
-def last_log_gap(situation: Situation) -> LogGap | None:
+def last_log_gap(situation: Situation) -> ArchivePeriod | None:
     """Returns the newest gap that the leader reports. The recorded one outlasts a time without a
     window, so that a restart or an outage of the store does not announce it again."""
     backup, recorded = situation.desired.spec.backup, situation.status.last_log_gap
@@ -46,10 +46,10 @@ def last_log_gap(situation: Situation) -> LogGap | None:
         return recorded if recorded is not None and recorded.store == backup.store else None
     if not reported.gap_to_s:
         return None
-    return LogGap(store=backup.store, first_s=reported.gap_from_s, last_s=reported.gap_to_s)
+    return ArchivePeriod(store=backup.store, first_s=reported.gap_from_s, last_s=reported.gap_to_s)
 
 
-def log_gap_message(gap: LogGap) -> str:
+def log_gap_message(gap: ArchivePeriod) -> str:
     return (
         f"The archived log in {gap.store} has a gap, so no time from {to_text(gap.first_s)} to "
         f"{to_text(gap.last_s)} can be restored. A later backup includes those changes. The "
@@ -57,14 +57,9 @@ def log_gap_message(gap: LogGap) -> str:
     )
 
 
-def _leader_identity(situation: Situation) -> Identity | None:
-    pod = situation.pod_of(situation.leader) if situation.leader is not None else None
-    return None if pod is None else pod.identity
-
-
 def _reliable_report(situation: Situation, store: str) -> WindowReport | None:
     """Returns the leader's window, unless it is in doubt or may describe another store."""
-    leader = _leader_identity(situation)
+    leader = situation.leader_identity
     if leader is None or leader.backups is None or leader.backups.problem not in _HARMLESS_PROBLEMS:
         return None
     # The leader merges all members' reports, which describe two stores until a rollout is done.

@@ -30,8 +30,8 @@ def restart_to_rejoin(
     )
     if restarted not in ("", pod.uid):
         # Restart only once: if the pod still has the old id, further restarts would not help.
-        plan = Plan(type=operation, member=pod.name, message=message, evidence=restarted)
+        plan = Plan(operation, pod.name, message, evidence=restarted)
         return Verdict(step=Wait(message), plan=plan)
-    step = DeletePod(pod.name, pod.uid, pod.resource_version, "it was removed and is rejoining")
-    plan = Plan(type=operation, member=pod.name, message=message, evidence=pod.uid)
+    step = DeletePod.for_pod(pod, "it was removed and is rejoining")
+    plan = Plan(operation, pod.name, message, evidence=pod.uid)
     return Verdict(step=step, plan=plan)

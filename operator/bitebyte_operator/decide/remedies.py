@@ -119,20 +119,13 @@ def add_backup_store(cluster: BarCluster) -> str:
     """Turns backups on. The user must write `backups.env` and fill in the store's location."""
     store, secret = "s3://BUCKET/FOLDER", f"{cluster.name}-backups"
     create = f"{_kubectl(cluster)} create secret generic {secret} --from-env-file=backups.env"
-    if cluster.helm_release:
-        change = _helm_upgrade(cluster, "--set", f"backup.store={store},backup.secretName={secret}")
-    else:
-        change = _patch_spec(cluster, {"backup": {"store": store, "secretName": secret}})
-    return f"{create} && {change}"
+    return f"{create} && {_set_fields(cluster, 'backup', store=store, secretName=secret)}"
 
 
 def change_backup_store(cluster: BarCluster) -> str:
     """Sets another store with the same provider, whose location the user must fill in."""
     scheme = cluster.spec.backup.store.partition("://")[0] if cluster.spec.backup else "s3"
-    store = f"{scheme}://BUCKET/FOLDER"
-    if cluster.helm_release:
-        return _helm_upgrade(cluster, "--set", f"backup.store={store}")
-    return _patch_spec(cluster, {"backup": {"store": store}})
+    return _set_fields(cluster, "backup", store=f"{scheme}://BUCKET/FOLDER")
 
 
 def _recovery_patch(cluster: BarCluster, recovery: Mapping[str, str]) -> dict[str, object]:
@@ -190,9 +183,7 @@ def cancel_request(cluster: BarCluster, annotation: str) -> str:
 
 def resize_volumes(cluster: BarCluster, size: str) -> str:
     """Sets the size of existing and future volumes."""
-    if cluster.helm_release:
-        return _helm_upgrade(cluster, "--set", f"storage.size={size}")
-    return _patch_spec(cluster, {"storage": {"size": size}})
+    return _set_fields(cluster, "storage", size=size)
 
 
 def resume(cluster: BarCluster) -> str:
@@ -210,6 +201,13 @@ def wake(cluster: BarCluster) -> str:
     if cluster.is_hibernated_by_helm:
         return _helm_upgrade(cluster, "--set", "hibernated=false")
     return f"kubectl bar wake {cluster.name} --namespace {cluster.namespace}"
+
+
+def _set_fields(cluster: BarCluster, section: str, **fields: str) -> str:
+    if not cluster.helm_release:
+        return _patch_spec(cluster, {section: fields})
+    values = ",".join(f"{section}.{name}={value}" for name, value in fields.items())
+    return _helm_upgrade(cluster, "--set", values)
 
 
 def _helm_upgrade(cluster: BarCluster, *arguments: str) -> str:

@@ -35,10 +35,10 @@ def withdraw_unwanted_learners(situation: Situation) -> Verdict | None:
     if learner is None:
         return None
     plan = Plan(
-        type="ScaleDown",
-        member=learner.name,
-        member_id=learner.id,
-        message=f"Removing learner {learner.name} before it becomes a voter.",
+        "ScaleDown",
+        learner.name,
+        f"Removing learner {learner.name} before it becomes a voter.",
+        learner.id,
     )
     return Verdict(step=WithdrawLearner(learner.id, learner.name), plan=plan)
 
@@ -73,7 +73,8 @@ def _remove_lost(member: Member, situation: Situation) -> Verdict | None:
         return None
     message = f"Removing member {member.id} ({member.name}), which has lost its disk."
     return Verdict(
-        step=RemoveMember(member.id, member.name), plan=_repair(member.name, message, member.id)
+        step=RemoveMember(member.id, member.name),
+        plan=Plan("Repair", member.name, message, member.id),
     )
 
 
@@ -98,7 +99,7 @@ def _replace(member: Member, situation: Situation) -> Verdict | None:
     )
     return Verdict(
         step=ReplaceMember(member.id, identity.member_id, pod.name, identity.peer_address),
-        plan=_repair(pod.name, message, identity.member_id),
+        plan=Plan("Repair", pod.name, message, identity.member_id),
     )
 
 
@@ -121,12 +122,8 @@ def await_the_successor(situation: Situation) -> Verdict | None:
         message = unreachable_learner_message(successor)
     elif situation.is_too_old(successor):
         message = f"{successor.name} needs a newer version to replace lost member {lost.id}."
-    plan = _repair(successor.name, message, successor.id)
+    plan = Plan("Repair", successor.name, message, successor.id)
     return Verdict(step=Wait(message), plan=plan)
-
-
-def _repair(member: str, message: str, member_id: str) -> Plan:
-    return Plan(type="Repair", member=member, member_id=member_id, message=message)
 
 
 def remake_sick_outdated_pods(situation: Situation) -> Verdict | None:
@@ -135,15 +132,13 @@ def remake_sick_outdated_pods(situation: Situation) -> Verdict | None:
         if _is_sick(pod, situation) and _may_recreate(pod, situation):
             member = situation.member_of(pod)
             plan = Plan(
-                type="Upgrade",
-                member=pod.name,
-                member_id=member.id if member is not None else "",
-                message=f"Recreating {pod.name}, which is unhealthy and has an outdated template.",
-            )
-            step = DeletePod(
+                "Upgrade",
                 pod.name,
-                pod.uid,
-                pod.resource_version,
+                f"Recreating {pod.name}, which is unhealthy and has an outdated template.",
+                member.id if member is not None else "",
+            )
+            step = DeletePod.for_pod(
+                pod,
                 "it is unhealthy and its template is outdated",
                 unless_leader=member.id if member is not None else "",
             )

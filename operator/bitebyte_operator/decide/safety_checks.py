@@ -74,10 +74,26 @@ def stop_blocker(situation: Situation, voter: Member) -> str:
     return ""
 
 
+def next_leaders(situation: Situation) -> list[Member]:
+    """Returns the fit followers in order of preference: those that a scale-down keeps, then those
+    with the new template, so that leadership moves only once, then those with the least lag."""
+
+    def priority(voter: Member) -> tuple[bool, bool, int, int]:
+        pod, ordinal = situation.pod_of(voter), situation.ordinal_of(voter)
+        return (
+            ordinal is None or ordinal >= situation.replicas_wanted,
+            pod is None or situation.is_outdated(pod),
+            voter.lag or 0,
+            ordinal or 0,
+        )
+
+    followers = (voter for voter in situation.voters if not situation.is_leader(voter))
+    return sorted(filter(situation.is_fit, followers), key=priority)
+
+
 def transfer_leadership(situation: Situation, leader: Member) -> TransferLeader:
-    """Transfers leadership to the fit voter with the least lag. `may_restart` must have passed."""
-    others = [one for one in situation.voters if one.id != leader.id and situation.is_fit(one)]
-    successor = min(others, key=lambda one: (one.lag or 0, one.name))
+    """Transfers leadership to the best follower. `may_restart` or `may_remove` must have passed."""
+    successor = next_leaders(situation)[0]
     return TransferLeader(leader.id, successor.id, successor.name)
 
 

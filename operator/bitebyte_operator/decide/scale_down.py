@@ -1,6 +1,11 @@
 """Scale-down rules: remove one member at a time, then its pod, and retain its data."""
 
-from bitebyte_operator.decide.safety_checks import is_change_in_flight, may_remove, obstacle
+from bitebyte_operator.decide.safety_checks import (
+    is_change_in_flight,
+    may_remove,
+    obstacle,
+    transfer_leadership,
+)
 from bitebyte_operator.decide.situation import Situation
 from bitebyte_operator.decide.verdict import Plan, Refusal, Verdict
 from bitebyte_operator.model.observed import UNKNOWN_MEMBER, Member, Pod, StatefulSet
@@ -9,7 +14,6 @@ from bitebyte_operator.model.steps import (
     RemoveMember,
     SetReplicas,
     StampClaim,
-    TransferLeader,
 )
 
 
@@ -40,7 +44,7 @@ def _delete_pod_scaled_away(found: StatefulSet, situation: Situation) -> Verdict
     for pod in situation.observed.pods:
         is_member = situation.member_named(pod.name) or situation.member_of(pod)
         if pod.ordinal >= found.replicas and not (is_member or pod.is_deleting):
-            step = DeletePod(pod.name, pod.uid, pod.resource_version, "a voter has no pod")
+            step = DeletePod.for_pod(pod, "a voter has no pod")
             return Verdict(step=step, keeps_operation=True)
     return None
 
@@ -59,7 +63,7 @@ def _mark_claim_retired(name: str, pod: Pod | None, situation: Situation) -> Ver
         return None
     step = StampClaim(claim.name, claim.uid, claim.resource_version, retired)
     message = f"{name} is no longer a member. Marking and retaining its PVC {claim.name}."
-    return Verdict(step=step, plan=_leaving(name, message, retired))
+    return Verdict(step=step, plan=Plan("ScaleDown", name, message, retired))
 
 
 def _retired_id(name: str, pod: Pod | None, situation: Situation) -> str | None:
@@ -75,7 +79,9 @@ def _retired_id(name: str, pod: Pod | None, situation: Situation) -> str | None:
 
 def _scale_down_by_one(name: str, found: StatefulSet) -> Verdict:
     step = SetReplicas(found.replicas - 1, found.uid, found.resource_version)
-    return Verdict(step=step, plan=_leaving(name, f"Stopping pod {name}, which is not a member."))
+    return Verdict(
+        step=step, plan=Plan("ScaleDown", name, f"Stopping pod {name}, which is not a member.")
+    )
 
 
 def remove_one_member(situation: Situation) -> Verdict | Refusal | None:
@@ -88,57 +94,34 @@ def remove_one_member(situation: Situation) -> Verdict | Refusal | None:
     member = (situation.member_of(pod) if pod is not None else None) or situation.member_named(name)
     if member is None or member.state == "learner":
         return None
-    refused = _removal_refusal(name, member, situation)
-    if refused is not None:
-        return refused
+    if blocker := _removal_blocker(name, member, situation):
+        return Refusal(reason="ScaleDownRefused", message=blocker)
     if situation.is_leader(member):
-        return _transfer_leadership(name, member, situation)
+        message = f"Transferring leadership away from {name} before removing it."
+        plan = Plan("ScaleDown", name, message, member.id)
+        return Verdict(step=transfer_leadership(situation, member), plan=plan)
     return Verdict(
         step=RemoveMember(member.id, member.name),
-        plan=_leaving(name, f"Removing {name} (member {member.id}) from the cluster.", member.id),
+        plan=Plan(
+            "ScaleDown", name, f"Removing {name} (member {member.id}) from the cluster.", member.id
+        ),
     )
 
 
-def _removal_refusal(name: str, member: Member, situation: Situation) -> Refusal | None:
+def _removal_blocker(name: str, member: Member, situation: Situation) -> str:
     found = obstacle(situation, "ScaleDown", target=name)
     if found is not None:
-        text = f"Scale-down is blocked by {found.reason}: {found.message}"
-        return Refusal(reason="ScaleDownRefused", message=text)
+        return f"Scale-down is blocked by {found.reason}: {found.message}"
     if is_change_in_flight(situation):
-        text = "Scale-down is blocked by another membership change."
-        return Refusal(reason="ScaleDownRefused", message=text)
+        return "Scale-down is blocked by another membership change."
     if len(situation.voters) <= situation.replicas_wanted:
-        text = f"Scale-down is blocked: without {name}, there would be fewer voters than replicas."
-        return Refusal(reason="ScaleDownRefused", message=text)
+        return f"Scale-down is blocked: without {name}, there would be fewer voters than replicas."
     if not may_remove(situation, member):
-        text = (
+        return (
             f"{name} cannot be removed safely: too few voters are healthy and caught up. Bring "
             "them back first."
         )
-        return Refusal(reason="ScaleDownRefused", message=text)
-    return None
-
-
-def _transfer_leadership(name: str, member: Member, situation: Situation) -> Verdict:
-    """Transfers leadership, preferring a voter that will remain and has the new template."""
-
-    def priority(voter: Member) -> tuple[bool, bool, int, int]:
-        pod, ordinal = situation.pod_of(voter), situation.ordinal_of(voter)
-        return (
-            ordinal is None or ordinal >= situation.replicas_wanted,
-            pod is None or situation.is_outdated(pod),
-            voter.lag or 0,
-            ordinal or 0,
-        )
-
-    others = [one for one in situation.voters if one.id != member.id and situation.is_fit(one)]
-    successor = min(others, key=priority)  # `may_remove` has checked that one exists.
-    return Verdict(
-        step=TransferLeader(member.id, successor.id, successor.name),
-        plan=_leaving(
-            name, f"Transferring leadership away from {name} before removing it.", member.id
-        ),
-    )
+    return ""
 
 
 def clear_stamps_of_members(situation: Situation) -> Verdict | None:
@@ -151,7 +134,3 @@ def clear_stamps_of_members(situation: Situation) -> Verdict | None:
             step = StampClaim(claim.name, claim.uid, claim.resource_version, None)
             return Verdict(step=step)
     return None
-
-
-def _leaving(member: str, message: str, member_id: str = "") -> Plan:
-    return Plan(type="ScaleDown", member=member, member_id=member_id, message=message)

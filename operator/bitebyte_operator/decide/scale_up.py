@@ -40,7 +40,7 @@ def add_members(situation: Situation) -> Verdict | Refusal | None:
     member = situation.member_of(situation.pods[joining[0]])
     if member is not None and not situation.is_healthy(member):
         message = unreachable_learner_message(member)
-    plan = _joining(joining[0], message, member.id if member is not None else "")
+    plan = Plan("ScaleUp", joining[0], message, member.id if member is not None else "")
     return Verdict(step=Wait(message), plan=plan)
 
 
@@ -61,7 +61,7 @@ def _scale_up_pods(situation: Situation, uid: str, resource_version: str) -> Ver
     if found is not None:
         return _refusal(found.reason, found.message)
     wanted = situation.replicas_wanted
-    plan = _joining("", f"Scaling the StatefulSet to {wanted} pods.")
+    plan = Plan("ScaleUp", "", f"Scaling the StatefulSet to {wanted} pods.")
     return Verdict(step=SetReplicas(wanted, uid, resource_version), plan=plan)
 
 
@@ -69,7 +69,7 @@ def _wait_for_identity(name: str, situation: Situation) -> Verdict | Refusal | N
     pod = situation.pods.get(name)
     if pod is None or pod.is_deleting or pod.identity is None:
         message = with_reason(f"Waiting for {name} to respond", why_not_running(pod))
-        return Verdict(step=Wait(message), plan=_joining(name, message))
+        return Verdict(step=Wait(message), plan=Plan("ScaleUp", name, message))
     if pod.identity.cluster_id != situation.status.cluster_id:
         found = foreign_database_message(situation, name, pod.identity.cluster_id)
         return _refusal("ForeignDatabase", found)
@@ -88,13 +88,9 @@ def _add_learner(pod: Pod, situation: Situation) -> Verdict | Refusal | None:
         return _refusal(found.reason, found.message)
     return Verdict(
         step=AddLearner(identity.member_id, pod.name, identity.peer_address),
-        plan=_joining(pod.name, f"Adding {pod.name} as a learner.", identity.member_id),
+        plan=Plan("ScaleUp", pod.name, f"Adding {pod.name} as a learner.", identity.member_id),
     )
 
 
 def _refusal(reason: str, message: str) -> Refusal:
     return Refusal(reason="ScaleUpRefused", message=f"Scale-up is blocked by {reason}: {message}")
-
-
-def _joining(member: str, message: str, member_id: str = "") -> Plan:
-    return Plan(type="ScaleUp", member=member, member_id=member_id, message=message)

@@ -1,5 +1,6 @@
 """Derives the facts that rules need from one observation, such as which pod is which member."""
 
+import dataclasses
 from functools import cached_property
 from typing import Final
 
@@ -15,9 +16,7 @@ from bitebyte_operator.model.observed import (
 )
 from bitebyte_operator.model.quantities import to_bytes
 from bitebyte_operator.model.status import AVAILABLE, Operation, StatusRecord
-
-REPLICAS_MAX: Final = 7
-"""The CRD's maximum. A member with a higher ordinal was not created by the operator."""
+from bitebyte_operator.resources.naming import MEMBERS_MAX
 
 LAG_ENTRIES_MAX: Final = 1_000
 """A member within this many entries has caught up. This is about one second of typical load."""
@@ -35,22 +34,15 @@ def quorum_of(voters: int) -> int:
     return voters // 2 + 1
 
 
+@dataclasses.dataclass(eq=False)
 class Situation:
-    """One BarCluster at one moment. All properties are derived lazily from the arguments."""
+    """One BarCluster at one moment. All properties are derived lazily from the fields."""
 
-    def __init__(
-        self,
-        desired: BarCluster,
-        observed: Observed,
-        status: StatusRecord,
-        now_s: float,
-        fresh_cluster_id: str,
-    ) -> None:
-        self.desired = desired
-        self.observed = observed
-        self.status = status
-        self.now_s = now_s
-        self.fresh_cluster_id = fresh_cluster_id
+    desired: BarCluster
+    observed: Observed
+    status: StatusRecord
+    now_s: float
+    fresh_cluster_id: str
 
     # Kubernetes -----------------------------------------------------------------------------
 
@@ -253,6 +245,14 @@ class Situation:
             return None
         return next(member for member in membership.members if member.id == membership.leader_id)
 
+    @cached_property
+    def leader_pod(self) -> Pod | None:
+        return self.pod_of(self.leader) if self.leader is not None else None
+
+    @property
+    def leader_identity(self) -> Identity | None:
+        return self.leader_pod.identity if self.leader_pod is not None else None
+
     def is_leader(self, member: Member) -> bool:
         return self.confirmed is not None and member.id == self.confirmed.leader_id
 
@@ -328,7 +328,7 @@ class Situation:
         """Returns the ordinal of the member's pod, or None if it cannot be one of our pods."""
         pod = self.pods_by_member_id.get(member.id)
         ordinal = pod.ordinal if pod is not None else self.desired.ordinal_of(member.name)
-        return ordinal if ordinal is not None and ordinal < REPLICAS_MAX else None
+        return ordinal if ordinal is not None and ordinal < MEMBERS_MAX else None
 
     @cached_property
     def unknown_members(self) -> tuple[Member, ...]:
@@ -483,5 +483,5 @@ class Situation:
             ordinals = [one.ordinal for one in self.observed.claims if not self.is_leftover(one)]
         else:
             ordinals = []
-        known = [ordinal for ordinal in ordinals if ordinal is not None and ordinal < REPLICAS_MAX]
+        known = [ordinal for ordinal in ordinals if ordinal is not None and ordinal < MEMBERS_MAX]
         return max(known, default=0) + 1

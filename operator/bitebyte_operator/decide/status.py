@@ -22,6 +22,7 @@ from bitebyte_operator.decide.verdict import Refusal
 from bitebyte_operator.model.observed import Member
 from bitebyte_operator.model.releases import Images
 from bitebyte_operator.model.status import (
+    LAG_UNKNOWN,
     Bootstrap,
     Explanation,
     LeaderRecord,
@@ -39,8 +40,8 @@ from bitebyte_operator.model.steps import (
     Step,
 )
 from bitebyte_operator.model.summaries import summary_of
+from bitebyte_operator.resources.naming import Naming
 
-LAG_UNKNOWN: Final = -1
 PROBLEMS_MAX: Final = 32
 """The CRD's limit."""
 
@@ -55,7 +56,10 @@ def status_after(
         bootstrap = Bootstrap(member_id=step.member_id)
     members = _members(situation)
     if isinstance(step, LatchRecovery):
-        members = (_survivor(step),)
+        recovery = step.recovery
+        members = (
+            MemberRecord(name=recovery.survivor, member_id=recovery.member_id, role="Voter"),
+        )
     is_new_id = isinstance(step, LatchClusterId | LatchRecovery)
     problems = problems_during(situation, operation)
     explained = conditions_after(situation, operation, refusal, problems)
@@ -90,7 +94,7 @@ def status_after(
         ready_replicas=sum(pod.is_ready for pod in situation.observed.pods),
         voters=sum(member.role != "Learner" for member in members),
         learners=sum(member.role == "Learner" for member in members),
-        selector=_selector(situation.desired.name),
+        selector=Naming(situation.desired).selector_text,
         leader=_leader(situation),
         version=version_range({member.version for member in members if member.version}),
         command_level=command_level(situation) or None,
@@ -147,10 +151,6 @@ def _key_secret_name(situation: Situation, step: Step) -> str:
     return situation.status.key_secret_name
 
 
-def _selector(name: str) -> str:
-    return f"app.kubernetes.io/name=bitebyte,app.kubernetes.io/instance={name}"
-
-
 def _leader(situation: Situation) -> LeaderRecord | None:
     leader, membership = situation.leader, situation.confirmed
     if leader is None or membership is None:
@@ -179,25 +179,12 @@ def _member(member: Member, situation: Situation) -> MemberRecord:
         ready=pod is not None and pod.is_ready,
         healthy=situation.is_healthy(member),
         lag=_shown_lag(0 if situation.is_leader(member) else member.lag),
-        version=member.version,
+        version=member.version or "",
         node=pod.node if pod is not None else "",
         zone=pod.zone if pod is not None else "",
         fenced=situation.is_fenced(member.name) and not situation.is_healthy(member),
         claim_uid=situation.claim_uid_of(member),
         level=database_level(situation, member.id),
-    )
-
-
-def _survivor(step: LatchRecovery) -> MemberRecord:
-    return MemberRecord(
-        name=step.recovery.survivor,
-        member_id=step.recovery.member_id,
-        role="Voter",
-        ready=False,
-        healthy=False,
-        lag=LAG_UNKNOWN,
-        version="",
-        node="",
     )
 
 

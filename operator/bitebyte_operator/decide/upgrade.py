@@ -2,7 +2,12 @@
 
 from bitebyte_operator.decide.diagnosis import why_not_running, with_reason
 from bitebyte_operator.decide.encryption import key_problem, stops_rollout
-from bitebyte_operator.decide.safety_checks import is_change_in_flight, may_restart, obstacle
+from bitebyte_operator.decide.safety_checks import (
+    is_change_in_flight,
+    may_restart,
+    next_leaders,
+    obstacle,
+)
 from bitebyte_operator.decide.situation import Situation
 from bitebyte_operator.decide.verdict import Plan, Refusal, Verdict
 from bitebyte_operator.model.observed import Member, Pod
@@ -22,7 +27,7 @@ def upgrade_one_pod(situation: Situation) -> Verdict | Refusal | None:
             f"Waiting for {waits_for} to become ready with the new template",
             why_not_running(awaited) or (key_problem(awaited, situation) if awaited else ""),
         )
-        return Verdict(step=Wait(message), plan=_upgrading(waits_for, message))
+        return Verdict(step=Wait(message), plan=Plan("Upgrade", waits_for, message))
     pod = _next_pod(situation)
     return None if pod is None else _restart(pod, situation)
 
@@ -112,48 +117,29 @@ def _restart_only_voter(pod: Pod, member: Member, situation: Situation) -> Verdi
 
 def _transfer_leadership(pod: Pod, member: Member, situation: Situation) -> Verdict | Refusal:
     """Transfers leadership to an upgraded voter, so that it moves only once."""
-    successors = [
-        (voter.lag or 0, other.ordinal, voter)
-        for voter in situation.voters
-        if voter.id != member.id
-        and (other := situation.pod_of(voter)) is not None
-        and not situation.is_outdated(other)
-        and other.is_ready
-        and situation.is_fit(voter)
-    ]
-    if not successors or not may_restart(situation, member):
-        return _without_enough_voters(pod, situation)
-    successor = min(successors, key=lambda one: one[:2])[2]
-    return Verdict(
-        step=TransferLeader(member.id, successor.id, successor.name),
-        plan=_upgrading(
-            pod.name,
-            f"Transferring leadership away from {pod.name} before restarting it.",
-            member.id,
-        ),
-    )
+    for voter in next_leaders(situation) if may_restart(situation, member) else ():
+        other = situation.pod_of(voter)
+        if other is not None and other.is_ready and not situation.is_outdated(other):
+            message = f"Transferring leadership away from {pod.name} before restarting it."
+            plan = Plan("Upgrade", pod.name, message, member.id)
+            return Verdict(step=TransferLeader(member.id, voter.id, voter.name), plan=plan)
+    return _without_enough_voters(pod, situation)
 
 
 def _without_enough_voters(pod: Pod, situation: Situation) -> Verdict | Refusal:
     message = f"{pod.name} will not be restarted until enough of the other voters have caught up."
     if len(situation.voters) != situation.replicas_wanted:
         return Refusal(reason="UpgradeRefused", message=message)
-    return Verdict(step=Wait(message), plan=_upgrading(pod.name, message))
+    return Verdict(step=Wait(message), plan=Plan("Upgrade", pod.name, message))
 
 
 def _delete(
     pod: Pod, member: Member | None, message: str, *, is_planned_downtime: bool = False
 ) -> Verdict:
-    step: Step = DeletePod(
-        pod.name,
-        pod.uid,
-        pod.resource_version,
+    step: Step = DeletePod.for_pod(
+        pod,
         "its template is outdated",
         unless_leader=member.id if member is not None and not is_planned_downtime else "",
     )
-    plan = _upgrading(pod.name, message, member.id if member is not None else "")
+    plan = Plan("Upgrade", pod.name, message, member.id if member is not None else "")
     return Verdict(step=step, plan=plan)
-
-
-def _upgrading(member: str, message: str, member_id: str = "") -> Plan:
-    return Plan(type="Upgrade", member=member, member_id=member_id, message=message)

@@ -9,13 +9,13 @@ from bitebyte_operator.model.status import ConditionStatus, OperationType
 from bitebyte_operator.model.steps import Step
 
 
-class Plan(msgspec.Struct, frozen=True, kw_only=True):
-    """The operation that a step belongs to, and the member that it affects."""
+class Plan(msgspec.Struct, frozen=True):
+    """The operation that a step belongs to, and the member that it affects, if any."""
 
     type: OperationType
-    member: str = ""
-    member_id: str = ""
+    member: str
     message: str
+    member_id: str = ""
     evidence: str = ""
 
 

@@ -46,10 +46,8 @@ def _delete_pod(pod: Pod, situation: Situation) -> Verdict | Refusal:
             )
         if situation.is_leader(voter):
             return _repair(transfer_leadership(situation, voter), pod.name, message)
-    step = DeletePod(
-        pod.name,
-        pod.uid,
-        pod.resource_version,
+    step = DeletePod.for_pod(
+        pod,
         "its volume is being replaced",
         unless_leader=voter.id if voter is not None else "",
         is_forced=pod.is_deleting or (voter is None and pod.identity is None),
@@ -128,7 +126,7 @@ def remake_pods_without_a_claim(situation: Situation) -> Verdict | None:
         if pod.waiting_reason != "Unschedulable" or pod.is_deleting or pod.identity is not None:
             continue
         if situation.claim_of(pod.name) is None and situation.healthy_voter(pod.name) is None:
-            step = DeletePod(pod.name, pod.uid, pod.resource_version, "its PVC is gone")
+            step = DeletePod.for_pod(pod, "its PVC is gone")
             return Verdict(step=step, keeps_operation=True)
     return None
 
@@ -254,4 +252,4 @@ def _is_blocked(member: Member, situation: Situation) -> bool:
 
 
 def _repair(step: Step, name: str, message: str) -> Verdict:
-    return Verdict(step=step, plan=Plan(type="Repair", member=name, message=message))
+    return Verdict(step=step, plan=Plan("Repair", name, message))

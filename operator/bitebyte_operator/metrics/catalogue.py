@@ -2,13 +2,13 @@
 
 import dataclasses
 import enum
-from typing import Any, Final, get_args
+from typing import Any, Final
 
 import msgspec
 from prometheus_client import Counter, Gauge, Histogram
 
 from bitebyte_operator.model.status import CONDITION_TYPES
-from bitebyte_operator.model.steps import Step
+from bitebyte_operator.model.steps import Step, Wait
 
 RECONCILE_BUCKETS_S: Final = (0.025, 0.05, 0.1, 0.25, 0.5, 1.0, 2.5, 5.0, 10.0, 30.0, 60.0)
 CALL_BUCKETS_S: Final = (0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1.0, 2.5, 5.0)
@@ -130,7 +130,7 @@ STEPS: Final = Metric(
     Counter,
     "bitebyte_operator_steps_total",
     "Reconciliation steps taken, by type.",
-    (Label("step", tuple(arg.__name__ for arg in get_args(Step) if arg.__name__ != "Wait")),),
+    (Label("step", tuple(step.__name__ for step in Step.__subclasses__() if step is not Wait)),),
 )
 API_REQUESTS: Final = Metric(
     Counter,

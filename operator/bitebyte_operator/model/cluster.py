@@ -5,6 +5,7 @@ from typing import Any, Literal
 import msgspec
 
 from bitebyte_operator.model.admin_requests import AdminRequests
+from bitebyte_operator.model.object_version import ObjectVersion
 from bitebyte_operator.model.releases import Images
 from bitebyte_operator.model.status import Recovery
 
@@ -235,13 +236,10 @@ class BarClusterSpec(msgspec.Struct, frozen=True, kw_only=True, rename="camel"):
         return self.mail is not None or self.policies != PoliciesSpec()
 
 
-class BarCluster(msgspec.Struct, frozen=True, kw_only=True):
+class BarCluster(ObjectVersion, frozen=True, kw_only=True):
     """A BarCluster's metadata and desired state."""
 
-    name: str
     namespace: str
-    uid: str
-    resource_version: str
     generation: int
     spec: BarClusterSpec
     deletion_requested_s: float | None = None

@@ -6,7 +6,9 @@ from typing import Final, Literal
 import msgspec
 
 from bitebyte_operator.model.copies import Copy
+from bitebyte_operator.model.object_version import ObjectVersion
 from bitebyte_operator.model.releases import ReleaseCheck
+from bitebyte_operator.timestamps import to_text
 
 UNKNOWN_MEMBER: Final = "unknown"
 """The retired-member annotation of a PVC or volume whose member id is unknown."""
@@ -187,12 +189,16 @@ class RestoreReport(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class Identity(msgspec.Struct, frozen=True, kw_only=True):
-    """A node's response to `GET /admin/v1/identity`."""
+    """A node's response to `GET /admin/v1/identity`.
+
+    Only the fields that every release sends are required. The operator is upgraded before the
+    members, and would take a member whose response it rejects for one that is down.
+    """
 
     cluster_id: str
-    member_id: str
+    member_id: str = msgspec.field(name="id")
     name: str
-    peer_address: str
+    peer_address: str | None
     state: str
     """The node's view of its role: `voter`, `learner`, `leaving`, `outsider` or `removed`."""
     version: str
@@ -200,8 +206,7 @@ class Identity(msgspec.Struct, frozen=True, kw_only=True):
     last_index: int = 0
     """The end of the durable log."""
     commit_index: int = 0
-    applied_at: str = ""
-    """The timestamp of the last applied command, formatted for messages."""
+    applied_at_ms: int = 0
     volume: VolumeUsage | None = None
     halt: Halt | None = None
     setup_problem: str = ""
@@ -224,6 +229,11 @@ class Identity(msgspec.Struct, frozen=True, kw_only=True):
     """The node's unconfirmed view, which is requested only if the status has no members."""
 
     @property
+    def applied_at(self) -> str:
+        """The time of the last applied command, formatted for messages."""
+        return to_text(self.applied_at_ms // 1000) if self.applied_at_ms else ""
+
+    @property
     def has_data(self) -> bool:
         return self.state in ("voter", "leaving", "learner") and self.last_index > 0
 
@@ -238,14 +248,12 @@ class Crash(msgspec.Struct, frozen=True, kw_only=True):
     """The process's own explanation, as one line."""
 
 
-class Pod(msgspec.Struct, frozen=True, kw_only=True):
-    name: str
-    uid: str
-    resource_version: str
+class Pod(ObjectVersion, frozen=True, kw_only=True):
     ordinal: int
     revision: str
     """The `controller-revision-hash` label."""
-    phase: str
+    ip: str = ""
+    """Empty unless the node container is running."""
     is_ready: bool
     ready_since_s: float | None = None
     """When the pod became ready, or None if it is not ready."""
@@ -302,12 +310,9 @@ VolumeLookup = Literal["skipped", "found", "forbidden", "missing"]
 """`skipped` means that no lookup was needed; `missing`, deleted or bound to another PVC."""
 
 
-class Claim(msgspec.Struct, frozen=True, kw_only=True):
+class Claim(ObjectVersion, frozen=True, kw_only=True):
     """A PersistentVolumeClaim (PVC) from the StatefulSet's template, with or without a pod."""
 
-    name: str
-    uid: str
-    resource_version: str
     ordinal: int
     cluster_id: str | None = None
     """The `bitebyte.io/cluster-id` annotation, set by the PVC template."""
@@ -358,13 +363,13 @@ class Member(msgspec.Struct, frozen=True, kw_only=True):
     name: str
     state: str
     """`voter`, `learner` or `leaving`. Outsiders are not members."""
-    is_healthy: bool
+    is_healthy: bool = msgspec.field(name="healthy")
     """Whether the leader can reach the member."""
     lag: int | None = None
-    version: str = ""
+    version: str | None = None
     wants_vote: bool = False
-    replaces: str = ""
-    """The id of the member that is removed when this one is promoted, or empty."""
+    replaces: str | None = None
+    """The id of the member that is removed when this one is promoted."""
     level: int | None = None
     """The highest command level that its version supports, or None if it has not reported one."""
 
@@ -388,7 +393,6 @@ class MembershipUnknown(msgspec.Struct, frozen=True, kw_only=True):
     """
 
     reason: str
-    message: str = ""
 
 
 class StaleEndpoint(msgspec.Struct, frozen=True):

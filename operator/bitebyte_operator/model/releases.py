@@ -2,6 +2,8 @@
 
 import msgspec
 
+from bitebyte_operator.model.object_version import ObjectVersion
+
 
 class Images(msgspec.Struct, frozen=True, kw_only=True):
     """The images of a member's two containers."""
@@ -22,12 +24,9 @@ class Release(msgspec.Struct, frozen=True, kw_only=True, rename="camel"):
     """The lowest level of a cluster that it can join in a rolling update, or 0 for any."""
 
 
-class CheckRun(msgspec.Struct, frozen=True, kw_only=True):
+class CheckRun(ObjectVersion, frozen=True, kw_only=True):
     """The StatefulSet whose one pod asks a node image for its release."""
 
-    name: str
-    uid: str
-    resource_version: str
     created_s: float
     is_outdated: bool = False
     """Whether it was made for an earlier spec."""

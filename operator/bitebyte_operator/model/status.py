@@ -12,6 +12,8 @@ from bitebyte_operator.model.releases import Images, Release
 
 ConditionStatus = Literal["True", "False", "Unknown"]
 
+LAG_UNKNOWN: Final = -1
+
 INITIALIZED: Final = "Initialized"
 AVAILABLE: Final = "Available"
 READY: Final = "Ready"
@@ -108,16 +110,8 @@ class Operation(msgspec.Struct, frozen=True, kw_only=True, rename="camel"):
     """Whether an Upgrade keeps the members' images."""
 
 
-class RecoveryWindow(msgspec.Struct, frozen=True, kw_only=True):
-    """The period to which the cluster's lineage in `store` can be restored."""
-
-    store: str
-    first_s: float = msgspec.field(name="firstTime")
-    last_s: float = msgspec.field(name="lastTime")
-
-
-class LogGap(msgspec.Struct, frozen=True, kw_only=True):
-    """A period before the recovery window that the archived log in `store` lacks."""
+class ArchivePeriod(msgspec.Struct, frozen=True, kw_only=True):
+    """A period of the cluster's lineage in `store`: its recovery window, or a gap before that."""
 
     store: str
     first_s: float = msgspec.field(name="firstTime")
@@ -139,13 +133,12 @@ class MemberRecord(msgspec.Struct, frozen=True, kw_only=True):
     member_id: str = msgspec.field(name="memberID")
     role: str
     """`Leader`, `Voter`, `Learner` or `Leaving`."""
-    ready: bool
-    healthy: bool
-    lag: int
-    """The lag in log entries, or -1 if unknown. It is rounded so that normal load leaves it at
-    0."""
-    version: str
-    node: str
+    ready: bool = False
+    healthy: bool = False
+    lag: int = LAG_UNKNOWN
+    """The lag in log entries. It is rounded so that normal load leaves it at 0."""
+    version: str = ""
+    node: str = ""
     zone: str = ""
     fenced: bool = False
     """Whether the member is fenced and its node has stopped."""
@@ -254,8 +247,8 @@ class StatusRecord(msgspec.Struct, frozen=True, kw_only=True, rename="camel"):
     last_verified_backup_s: float | None = msgspec.field(
         name="lastVerifiedBackupTime", default=None
     )
-    recovery_window: RecoveryWindow | None = None
-    last_log_gap: LogGap | None = None
+    recovery_window: ArchivePeriod | None = None
+    last_log_gap: ArchivePeriod | None = None
     own_backup: OwnBackup | None = None
     volume_size: str = ""
     """The real size of the smallest volume, down to which `spec.storage.size` may be lowered."""

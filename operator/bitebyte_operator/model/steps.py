@@ -5,24 +5,31 @@ skipped. A `Latch…` step consists only of that write. A step's `uid` and `reso
 preconditions of its request.
 """
 
+from typing import Self
+
 import msgspec
 
-from bitebyte_operator.model.observed import ObjectRef, Volume
+from bitebyte_operator.model.object_version import ObjectVersion
+from bitebyte_operator.model.observed import ObjectRef, Pod, Volume
 from bitebyte_operator.model.releases import Images
 from bitebyte_operator.model.status import Fence, Recovery
 
 
-class LatchClusterId(msgspec.Struct, frozen=True, tag=True):
+class Step(msgspec.Struct, frozen=True, tag=True):
+    """The base class of all steps. Logs, traces and metrics show their class names."""
+
+
+class LatchClusterId(Step, frozen=True):
     """Records the cluster's id in the status."""
 
     cluster_id: str
 
 
-class AddFinalizer(msgspec.Struct, frozen=True, tag=True):
+class AddFinalizer(Step, frozen=True):
     resource_version: str
 
 
-class ApplyObjects(msgspec.Struct, frozen=True, tag=True):
+class ApplyObjects(Step, frozen=True):
     """Updates these owned objects to match the spec, using server-side apply."""
 
     objects: tuple[ObjectRef, ...]
@@ -30,13 +37,13 @@ class ApplyObjects(msgspec.Struct, frozen=True, tag=True):
     """The replica count to apply: the current one, or the initial one for a new StatefulSet."""
 
 
-class LatchBootstrap(msgspec.Struct, frozen=True, tag=True):
+class LatchBootstrap(Step, frozen=True):
     """Records in the status which member may bootstrap the cluster."""
 
     member_id: str
 
 
-class OrderBootstrap(msgspec.Struct, frozen=True, tag=True):
+class OrderBootstrap(Step, frozen=True):
     """Sends `POST /admin/v1/bootstrap` to this pod."""
 
     pod: str
@@ -44,7 +51,7 @@ class OrderBootstrap(msgspec.Struct, frozen=True, tag=True):
     member_id: str
 
 
-class SetReplicas(msgspec.Struct, frozen=True, tag=True):
+class SetReplicas(Step, frozen=True):
     """Scales the StatefulSet."""
 
     replicas: int
@@ -52,33 +59,33 @@ class SetReplicas(msgspec.Struct, frozen=True, tag=True):
     resource_version: str
 
 
-class AddLearner(msgspec.Struct, frozen=True, tag=True):
+class AddLearner(Step, frozen=True):
     """Sends `POST /admin/v1/members` with `wants_vote` to the leader. This also marks an existing
     learner for promotion."""
 
     member_id: str
     name: str
-    peer_address: str
+    peer_address: str | None
 
 
-class ReplaceMember(msgspec.Struct, frozen=True, tag=True):
+class ReplaceMember(Step, frozen=True):
     """Sends `POST /admin/v1/members/OLD/replace` to the leader, which adds a learner. Once that has
     caught up, the leader promotes it and removes the old member in one joint change."""
 
     old_id: str
     member_id: str
     name: str
-    peer_address: str
+    peer_address: str | None
 
 
-class WithdrawLearner(msgspec.Struct, frozen=True, tag=True):
+class WithdrawLearner(Step, frozen=True):
     """Removes a learner, after checking again that it has not been promoted."""
 
     member_id: str
     name: str
 
 
-class TransferLeader(msgspec.Struct, frozen=True, tag=True):
+class TransferLeader(Step, frozen=True):
     """Transfers leadership to another voter."""
 
     from_id: str
@@ -86,7 +93,7 @@ class TransferLeader(msgspec.Struct, frozen=True, tag=True):
     to_name: str
 
 
-class PublishLeader(msgspec.Struct, frozen=True, tag=True):
+class PublishLeader(Step, frozen=True):
     """Points the leader Service's EndpointSlice at this pod."""
 
     name: str
@@ -95,19 +102,16 @@ class PublishLeader(msgspec.Struct, frozen=True, tag=True):
     resource_version: str
 
 
-class RemoveMember(msgspec.Struct, frozen=True, tag=True):
+class RemoveMember(Step, frozen=True):
     """Sends `DELETE /admin/v1/members/ID` to the leader, without forcing the removal."""
 
     member_id: str
     name: str
 
 
-class DeletePod(msgspec.Struct, frozen=True, tag=True):
+class DeletePod(Step, ObjectVersion, frozen=True):
     """Deletes a pod, but not its PVC, so that the StatefulSet recreates it."""
 
-    name: str
-    uid: str
-    resource_version: str
     reason: str
     unless_leader: str = ""
     """If set, the leader is rechecked just before the deletion, and the step is dropped if the
@@ -116,136 +120,96 @@ class DeletePod(msgspec.Struct, frozen=True, tag=True):
     """Skips waiting for the kubelet. The containers may keep running, so this is used only when the
     PVC or the whole cluster is being abandoned."""
 
+    @classmethod
+    def for_pod(
+        cls, pod: Pod, reason: str, *, unless_leader: str = "", is_forced: bool = False
+    ) -> Self:
+        return cls(pod.name, pod.uid, pod.resource_version, reason, unless_leader, is_forced)
 
-class ReleaseClaim(msgspec.Struct, frozen=True, tag=True):
+
+class ReleaseClaim(Step, ObjectVersion, frozen=True):
     """Labels the volume and sets it to be retained, then deletes the PVC."""
 
-    name: str
-    uid: str
-    resource_version: str
     volume: Volume | None
     """None if the PVC was never bound."""
     retired_member: str
 
 
-class GrowClaim(msgspec.Struct, frozen=True, tag=True):
+class GrowClaim(Step, ObjectVersion, frozen=True):
     """Requests a larger volume. `size` is a Kubernetes quantity."""
 
-    name: str
-    uid: str
-    resource_version: str
     size: str
 
 
-class OrphanPods(msgspec.Struct, frozen=True, tag=True):
+class OrphanPods(Step, frozen=True):
     """Deletes the StatefulSet and leaves its pods running."""
 
     uid: str
     resource_version: str
 
 
-class LatchFences(msgspec.Struct, frozen=True, tag=True):
+class LatchFences(Step, frozen=True):
     """Records the complete list of fenced pods in the status."""
 
     fences: tuple[Fence, ...]
 
 
-class LatchRecovery(msgspec.Struct, frozen=True, tag=True):
+class LatchRecovery(Step, frozen=True):
     """Records the new cluster id in the status, with the survivor as the only member."""
 
     cluster_id: str
     recovery: Recovery
 
 
-class StartReleaseCheck(msgspec.Struct, frozen=True, tag=True):
+class StartReleaseCheck(Step, frozen=True):
     """Creates the StatefulSet that asks the spec's node image for its release."""
 
 
-class EndReleaseCheck(msgspec.Struct, frozen=True, tag=True):
+class EndReleaseCheck(Step, ObjectVersion, frozen=True):
     """Deletes that StatefulSet and its pod."""
 
-    name: str
-    uid: str
-    resource_version: str
 
-
-class LatchImages(msgspec.Struct, frozen=True, tag=True):
+class LatchImages(Step, frozen=True):
     """Records in the status which images the members may run."""
 
     images: Images
 
 
-class AdoptClaim(msgspec.Struct, frozen=True, tag=True):
+class AdoptClaim(Step, ObjectVersion, frozen=True):
     """Annotates the PVC with the recovered cluster's id."""
 
-    name: str
-    uid: str
-    resource_version: str
     cluster_id: str
 
 
-class StampClaim(msgspec.Struct, frozen=True, tag=True):
+class StampClaim(Step, ObjectVersion, frozen=True):
     """Annotates the PVC with the retired member whose data it holds. None clears the annotation."""
 
-    name: str
-    uid: str
-    resource_version: str
     retired_member: str | None
 
 
-class DeleteStatefulSet(msgspec.Struct, frozen=True, tag=True):
+class DeleteStatefulSet(Step, frozen=True):
     """Deletes the StatefulSet and its pods, but not the PVCs, during deletion or recovery."""
 
     uid: str
     resource_version: str
 
 
-class DeleteClaim(msgspec.Struct, frozen=True, tag=True):
+class DeleteClaim(Step, ObjectVersion, frozen=True):
     """Deletes a PVC and its data, as a deleted BarCluster's deletion policy requires."""
 
-    name: str
-    uid: str
-    resource_version: str
 
-
-class RemoveFinalizer(msgspec.Struct, frozen=True, tag=True):
+class RemoveFinalizer(Step, frozen=True):
     """Removes the finalizer, so that Kubernetes can delete the BarCluster and its owned objects."""
 
     resource_version: str
 
 
-class Wait(msgspec.Struct, frozen=True, tag=True):
+class Wait(Step, frozen=True):
     """Does nothing in this reconciliation. `reason` explains why."""
 
     reason: str
 
 
-Step = (
-    LatchClusterId
-    | AddFinalizer
-    | ApplyObjects
-    | LatchBootstrap
-    | OrderBootstrap
-    | SetReplicas
-    | AddLearner
-    | ReplaceMember
-    | WithdrawLearner
-    | TransferLeader
-    | PublishLeader
-    | RemoveMember
-    | DeletePod
-    | ReleaseClaim
-    | GrowClaim
-    | OrphanPods
-    | LatchFences
-    | LatchRecovery
-    | StartReleaseCheck
-    | EndReleaseCheck
-    | LatchImages
-    | AdoptClaim
-    | StampClaim
-    | DeleteStatefulSet
-    | DeleteClaim
-    | RemoveFinalizer
-    | Wait
-)
+Latch = LatchClusterId | LatchBootstrap | LatchFences | LatchImages | LatchRecovery
+MembershipChange = AddLearner | ReplaceMember | WithdrawLearner | RemoveMember | TransferLeader
+"""The steps that are requests to the leader."""
