@@ -3,8 +3,3 @@
 It reads a BarCluster's status and submits requests to the operator. It never connects to a member
 directly, and never judges whether a step is safe.
 """
-
-import importlib
-
-# The operator's table of moved names also covers this package.
-importlib.import_module("bitebyte_operator")

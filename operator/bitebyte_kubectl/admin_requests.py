@@ -33,7 +33,8 @@ def transfer(cluster_state: ClusterState, name_or_id: str) -> AdminRequest:
     name, before = cluster_state.member(name_or_id).name, cluster_state.status.leader
     if before is None:
         raise Failure(
-            f"{cluster_state.name} has no leader to transfer from. {_explain_hint(cluster_state)}"
+            f"{cluster_state.name} has no leader to transfer from. "
+            f"See: {cluster_state.command('explain')}"
         )
 
     def is_done(current: ClusterState) -> bool:
@@ -121,7 +122,7 @@ def hibernate(cluster_state: ClusterState) -> AdminRequest:
             "retained."
         ),
         refused_by=(HIBERNATE,),
-        undo=cluster_state.kubectl.line("bar", "wake", cluster_state.name),
+        undo=cluster_state.command("wake"),
         warning="a hibernated cluster takes no orders and no backups, and BarDown does not fire.",
     )
 
@@ -148,7 +149,7 @@ def offer_of(cluster_state: ClusterState) -> RecoveryOffer:
         "recovery is not available. It requires lost quorum, a reachable survivor whose PVC has "
         "not been deleted, no fenced members and a running operator. The survivor first reads the "
         "backup store, which can take a minute. If there is no survivor, "
-        f"restore a backup. {_explain_hint(cluster_state)}"
+        f"restore a backup. See: {cluster_state.command('explain')}"
     )
 
 
@@ -170,7 +171,7 @@ def recover(cluster_state: ClusterState, token: str) -> AdminRequest:
         cluster_state.status.recovery is not None and cluster_state.status.recovery.token == token
     )
     if not is_repeated and offer_of(cluster_state).token != token:
-        read = cluster_state.kubectl.line("bar", "recover", cluster_state.name)
+        read = cluster_state.command("recover")
         raise Failure(
             f"--confirm does not match the token of the current recovery offer. To see it: {read}"
         )
@@ -202,7 +203,7 @@ def pending_requests(cluster_state: ClusterState) -> Iterator[tuple[str, str]]:
         if name not in cluster_state.cluster.fenced_pods:
             yield (
                 f"fence {name}",
-                cluster_state.kubectl.line("bar", "unfence", cluster_state.name, name),
+                cluster_state.command("unfence", name),
             )
 
 
@@ -213,8 +214,7 @@ def _ids(cluster_state: ClusterState) -> set[str]:
 def _require_awake(cluster_state: ClusterState) -> ClusterState:
     if cluster_state.cluster.spec.hibernated:
         raise Failure(
-            f"{cluster_state.name} is hibernated. Wake it first: "
-            f"{cluster_state.kubectl.line('bar', 'wake', cluster_state.name)}"
+            f"{cluster_state.name} is hibernated. Wake it first: {cluster_state.command('wake')}"
         )
     return cluster_state
 
@@ -223,7 +223,3 @@ def _cancel_command(cluster_state: ClusterState, annotation: str) -> str:
     return cluster_state.kubectl.line(
         "annotate", "barcluster", cluster_state.name, f"{annotation}-"
     )
-
-
-def _explain_hint(cluster_state: ClusterState) -> str:
-    return f"See: {cluster_state.kubectl.line('bar', 'explain', cluster_state.name)}"

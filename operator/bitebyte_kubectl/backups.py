@@ -20,7 +20,8 @@ from bitebyte_operator.decide.diagnosis import why_not_running
 from bitebyte_operator.model.admin_requests import TEST_COPY
 from bitebyte_operator.model.status import AVAILABLE
 from bitebyte_operator.model.summaries import split_sentences
-from bitebyte_operator.resources.naming import Manifest
+from bitebyte_operator.parsing import condition_of
+from bitebyte_operator.resources.naming import Manifest, build_manifest
 
 NOT_INHERITED: Final = frozenset(
     {"ingress", "oidc", "backup", "certificates", "paused", "hibernated", "deletionPolicy"}
@@ -37,17 +38,13 @@ BACKUP_ID: Final = r"newest|\d{8}T\d{6}Z-\d+"
 def back_up(cluster_state: ClusterState, timeout_s: float) -> str:
     """Creates a BarBackup and waits until it has been verified."""
     _store_of(cluster_state)
-    wanted = {
-        "apiVersion": cluster_state.manifest["apiVersion"],
-        "kind": "BarBackup",
-        "metadata": {"generateName": f"{cluster_state.name}-"},
-        "spec": {"cluster": cluster_state.name},
-    }
+    metadata = {"generateName": f"{cluster_state.name}-"}
+    wanted = build_manifest("BarBackup", metadata, spec={"cluster": cluster_state.name})
     name = cluster_state.kubectl.create(wanted)["metadata"]["name"]
 
     def poll() -> Progress:
         status = _backup(cluster_state, name).get("status", {})
-        failed, complete = _condition(status, "Failed"), _condition(status, "Complete")
+        failed, complete = condition_of(status, "Failed"), condition_of(status, "Complete")
         if failed.get("status") == "True":
             raise Failure(f"BarBackup {name} has failed: {failed['message']}")
         if complete.get("status") == "True":
@@ -73,7 +70,7 @@ def restored_manifest(
         recovery = _own_backup(source) | {"backup": backup}
     if not re.fullmatch(BACKUP_ID, backup):
         status = _backup(source, backup).get("status", {})
-        if _condition(status, "Complete").get("status") != "True":
+        if condition_of(status, "Complete").get("status") != "True":
             raise Failure(f"BarBackup {backup} is not complete.")
         recovery |= {"backup": status["backupID"], "store": status["store"]}
         until = until or status["madeAt"]
@@ -86,16 +83,12 @@ def restored_manifest(
     spec = {key: one for key, one in source.manifest["spec"].items() if key not in NOT_INHERITED}
     if "mail" in spec:  # Without an Ingress, the CRD requires the site's URL.
         spec["mail"] = {"siteUrl": source.cluster.spec.ingress_url} | spec["mail"]
-    return {
-        "apiVersion": source.manifest["apiVersion"],
-        "kind": "BarCluster",
-        "metadata": {
-            "name": name,
-            "namespace": source.cluster.namespace,
-            "annotations": {TEST_COPY: "true"},
-        },
-        "spec": spec | {"bootstrap": {"recovery": recovery}},
+    metadata = {
+        "name": name,
+        "namespace": source.cluster.namespace,
+        "annotations": {TEST_COPY: "true"},
     }
+    return build_manifest("BarCluster", metadata, spec=spec | {"bootstrap": {"recovery": recovery}})
 
 
 def restore(source: ClusterState, manifest: Manifest, timeout_s: float) -> str:
@@ -192,7 +185,3 @@ def _backup(cluster_state: ClusterState, name: str) -> Manifest:
             f"{cluster_state.kubectl.line('get', 'barbackups')}"
         )
     return found
-
-
-def _condition(status: Manifest, condition_type: str) -> Manifest:
-    return next((one for one in status.get("conditions", ()) if one["type"] == condition_type), {})

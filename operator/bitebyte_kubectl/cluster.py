@@ -75,17 +75,16 @@ class ClusterState(msgspec.Struct, frozen=True):
         return f"{self.name} is being deleted. Its volumes are retained."
 
     @property
-    def backups_off_warning(self) -> str:
-        """A warning if the cluster has made backups but no longer has a store, or else ""."""
-        if self.cluster.spec.backup is not None or self.status.own_backup is None:
-            return ""
-        return f"Warning: {backups_off_message(self.status.own_backup)}"
-
-    @property
-    def log_gap_warning(self) -> str:
-        """A warning if the archived log has a gap before the recovery window, or else ""."""
+    def backup_warning(self) -> str:
+        """A warning if backups were turned off or the archived log has a gap, or else ""."""
+        if self.cluster.spec.backup is None and self.status.own_backup is not None:
+            return f"Warning: {backups_off_message(self.status.own_backup)}"
         gap = self.status.last_log_gap
         return "" if gap is None else f"Warning: {log_gap_message(gap)}"
+
+    def command(self, name: str, *arguments: str) -> str:
+        """Formats one of the plugin's commands for this cluster, for the user to paste."""
+        return self.kubectl.line("bar", name, self.name, *arguments)
 
     def is_true(self, condition_type: str) -> bool:
         """Returns whether the condition is true for the current spec."""

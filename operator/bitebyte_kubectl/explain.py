@@ -3,12 +3,19 @@
 Lines are not wrapped, so that the commands in them can be pasted.
 """
 
+import re
 import textwrap
 from collections.abc import Iterable, Iterator, Sequence
 from typing import NamedTuple
 
 from bitebyte_kubectl.admin_requests import pending_requests
-from bitebyte_kubectl.advice import ADVICE, HEALTHY_REASONS, NO_RECOVERY_OFFER, UNKNOWN, Advice
+from bitebyte_kubectl.advice import (
+    HEALTHY_REASONS,
+    INTRODUCTIONS,
+    Advice,
+    Command,
+    advice_for,
+)
 from bitebyte_kubectl.cluster import ClusterState
 from bitebyte_kubectl.operator_liveness import OPERATORS, OperatorLiveness
 from bitebyte_operator.decide.diagnosis import why_not_running, with_reason
@@ -20,7 +27,7 @@ from bitebyte_operator.resources.naming import Naming
 
 
 class _Point(NamedTuple):
-    why: str
+    why: str = ""
     outlook: str = ""
     remedy: str = ""
 
@@ -29,10 +36,8 @@ def explanation(
     cluster_state: ClusterState, operator: OperatorLiveness, pods: tuple[Pod, ...] | None
 ) -> str:
     """Returns the explanation. `pods`, or None if unreadable, are used to detect a stale status."""
-    if cluster_state.is_namespace_terminating:
-        return _namespace_deletion(cluster_state)
     if cluster_state.deletion_notice:
-        return _cluster_deletion(cluster_state, operator)
+        return _deletion(cluster_state, operator)
     stale_points = list(_staleness_points(cluster_state, operator, pods))
     points = [*stale_points, *_condition_points(cluster_state)]
     for what, undo in pending_requests(cluster_state):
@@ -51,9 +56,9 @@ def explanation(
     if cluster_state.cluster.spec.backup is not None:
         parts.append(f"Last verified backup: {cluster_state.last_verified_backup}")
         parts.append(f"Recovery window: {cluster_state.recovery_window}")
-        parts.append(cluster_state.log_gap_warning)
+        parts.append(cluster_state.backup_warning)
     else:
-        parts.append(cluster_state.backups_off_warning or "Backups: none")
+        parts.append(cluster_state.backup_warning or "Backups: none")
     return "\n\n".join(filter(None, [*parts, f"Operator: {operator.text}"]))
 
 
@@ -96,47 +101,36 @@ def _section(title: str, texts: Iterable[str]) -> str:
     return "\n".join([title, *(f"  - {textwrap.indent(text, '    ').lstrip()}" for text in shown)])
 
 
-def _namespace_deletion(cluster_state: ClusterState) -> str:
-    """Explains a cluster in a terminating namespace. Its status is left out, because no advice
-    about members or volumes can work there."""
-    cluster, own = cluster_state.cluster, cluster_state.status.own_backup
-    remedies = ["The deletion cannot be cancelled."]
-    if cluster.has_finalizer:
-        patch = '{"metadata":{"finalizers":null}}'
-        release = cluster_state.kubectl.line(
-            "patch", f"barcluster/{cluster.name}", "--type", "merge", "--patch", patch
-        )
-        remedies.append(
-            "The operator's Role is deleted too, so it may be unable to remove its finalizer. If "
-            f"the namespace stays in Terminating, run:\n  {release}"
-        )
-    if own is not None:
-        remedies.append(
-            f"The backups in {own.store} remain. To get the data back, restore lineage "
-            f"{own.lineage} into a new cluster (see docs/operating/restore.md)."
-        )
-    outlook = (
-        "Kubernetes deletes the pods, PVCs and Secrets in it, whatever the deletionPolicy. A "
-        "volume survives only if its PersistentVolume's reclaim policy is Retain."
-    )
-    return "\n\n".join(
-        [
-            cluster_state.deletion_notice,
-            _section("Why", [f"Namespace {cluster.namespace} was deleted."]),
-            _section("What happens next", [outlook]),
-            _section("What you can do", remedies),
-        ]
-    )
-
-
-def _cluster_deletion(cluster_state: ClusterState, operator: OperatorLiveness) -> str:
-    """Explains a deleted BarCluster. Its conditions are left out, because they describe the
-    stopping members as an outage."""
-    points = [_deletion_point(cluster_state)]
-    if operator.is_alive is False:
-        points += _staleness_points(cluster_state, operator, None)
+def _deletion(cluster_state: ClusterState, operator: OperatorLiveness) -> str:
+    """Leaves out the conditions, because they describe the stopping members as an outage."""
+    if cluster_state.is_namespace_terminating:
+        points = list(_namespace_deletion_points(cluster_state))
+    else:
+        points = [_deletion_point(cluster_state)]
+        if operator.is_alive is False:
+            points += _staleness_points(cluster_state, operator, None)
     sections = _sections(points, points)
     return "\n\n".join([cluster_state.deletion_notice, *sections, f"Operator: {operator.text}"])
+
+
+def _namespace_deletion_points(cluster_state: ClusterState) -> Iterator[_Point]:
+    yield _Point(
+        f"Namespace {cluster_state.cluster.namespace} was deleted.",
+        "Kubernetes deletes the pods, PVCs and Secrets in it, whatever the deletionPolicy. A "
+        "volume survives only if its PersistentVolume's reclaim policy is Retain.",
+        "The deletion cannot be cancelled.",
+    )
+    if cluster_state.cluster.has_finalizer:
+        release = _patch_command(cluster_state, '{"metadata":{"finalizers":null}}')
+        yield _Point(
+            remedy="The operator's Role is deleted too, so it may be unable to remove its "
+            f"finalizer. If the namespace stays in Terminating, run:\n  {release}"
+        )
+    if (own := cluster_state.status.own_backup) is not None:
+        yield _Point(
+            remedy=f"The backups in {own.store} remain. To get the data back, restore lineage "
+            f"{own.lineage} into a new cluster (see docs/operating/restore.md)."
+        )
 
 
 def _deletion_point(cluster_state: ClusterState) -> _Point:
@@ -147,14 +141,11 @@ def _deletion_point(cluster_state: ClusterState) -> _Point:
             "The deletion cannot be cancelled. A new BarCluster with this name resumes from the "
             "PVCs.",
         )
-    name, cluster = cluster_state.name, cluster_state.cluster
+    cluster = cluster_state.cluster
     # The PVCs that remain after scaling down are not in the status.
     claims = ", ".join(map(cluster.claim_name, range(cluster.spec.replicas)))
     # Always a patch: after `helm uninstall` there is no release to upgrade.
-    patch = '{"spec":{"deletionPolicy":"Retain"}}'
-    retain = cluster_state.kubectl.line(
-        "patch", f"barcluster/{name}", "--type", "merge", "--patch", patch
-    )
+    retain = _patch_command(cluster_state, '{"spec":{"deletionPolicy":"Retain"}}')
     return _Point(
         "The BarCluster was deleted, and its deletionPolicy is Delete.",
         f"As soon as an operator is running, it stops the members and deletes their PVCs ({claims}"
@@ -162,6 +153,11 @@ def _deletion_point(cluster_state: ClusterState) -> _Point:
         "The deletion cannot be cancelled. To keep the PVCs that are not deleted yet, so that a "
         f"new BarCluster with this name resumes from them, run this now:\n  {retain}",
     )
+
+
+def _patch_command(cluster_state: ClusterState, patch: str) -> str:
+    target = f"barcluster/{cluster_state.name}"
+    return cluster_state.kubectl.line("patch", target, "--type", "merge", "--patch", patch)
 
 
 def _staleness_points(
@@ -231,18 +227,26 @@ def _condition_points(cluster_state: ClusterState) -> Iterator[_Point]:
         if not finding.pod and rest in shown:  # A refusal quotes the problem that causes it.
             rest = []
         shown.append(rest)
-        advice = ADVICE.get(finding.reason, UNKNOWN)
-        if advice.command == "recover" and cluster_state.status.recovery_offer is None:
-            advice = NO_RECOVERY_OFFER
+        advice = advice_for(
+            finding.reason, can_recover=cluster_state.status.recovery_offer is not None
+        )
         # The other predictions all assume that there is a leader.
         outlook = "" if is_quorum_lost and finding.reason != "QuorumLost" else advice.outlook
         subject = f"{finding.reason} ({finding.pod})" if finding.pod else finding.reason
         steps = f"{subject}:\n{_format_steps(rest, cluster_state)}" if rest else ""
         yield _Point(summary and f"{finding.reason}: {summary}", outlook, steps)
-        remedy = "\n  ".join([advice.remedy, *commands_of(advice, cluster_state)])
-        if advice.changes_spec and (release := cluster_state.cluster.helm_release):
-            remedy = f"Change the spec only through the values of Helm release {release}. {remedy}"
-        yield _Point("", remedy=remedy)
+        yield _Point(remedy=_remedy(advice, finding.message, cluster_state))
+
+
+def _remedy(advice: Advice, message: str, cluster_state: ClusterState) -> str:
+    remedy = advice.remedy
+    if advice.command is not None:
+        commands = commands_of(advice.command, cluster_state)
+        remedy = "\n  ".join([f"{remedy} {INTRODUCTIONS[advice.command]}".lstrip(), *commands])
+    changes_spec = remedy and re.search(r"\bspec\b", f"{message} {remedy}")
+    if changes_spec and (release := cluster_state.cluster.helm_release):
+        return f"Change the spec only through the values of Helm release {release}. {remedy}"
+    return remedy
 
 
 def _findings(status: StatusRecord) -> Iterator[Problem]:
@@ -282,17 +286,13 @@ def _format_steps(sentences: Sequence[Sentence], cluster_state: ClusterState) ->
     return "\n".join(lines)
 
 
-def commands_of(advice: Advice, cluster_state: ClusterState) -> list[str]:
-    """Returns the commands that the advice recommends for this cluster."""
-    line, pods = (
-        cluster_state.kubectl.line,
-        ("--selector", Naming(cluster_state.cluster).selector_text),
-    )
-    match advice.command:
-        case "":
-            return []
+def commands_of(command: Command, cluster_state: ClusterState) -> list[str]:
+    """Returns the command lines for this cluster."""
+    line = cluster_state.kubectl.line
+    pods = ("--selector", Naming(cluster_state.cluster).selector_text)
+    match command:
         case "recover" | "report" | "void":
-            return [line("bar", advice.command, cluster_state.name)]
+            return [cluster_state.command(command)]
         case "unfence":
             return [line("bar", "unfence", fence.name) for fence in cluster_state.status.fences]
         case "describe":

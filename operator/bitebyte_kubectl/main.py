@@ -17,9 +17,8 @@ from bitebyte_kubectl import admin_requests, backups
 from bitebyte_kubectl.cluster import ClusterState, find_cluster, pods_of, with_namespace_state
 from bitebyte_kubectl.explain import explanation
 from bitebyte_kubectl.kubectl import CallFailed, Failure, Kubectl
-from bitebyte_kubectl.log_void import void
 from bitebyte_kubectl.operator_liveness import OperatorLiveness, find_operator
-from bitebyte_kubectl.pod_commands import FORWARDED, forward
+from bitebyte_kubectl.pod_commands import FORWARDED, forward, in_ready_pod
 from bitebyte_kubectl.status_tables import format_members, format_offer, format_status
 from bitebyte_kubectl.submission import Pending, submit
 from bitebyte_kubectl.support_bundle import write_report
@@ -42,7 +41,7 @@ KUBECTL_FLAGS: Final = (
 """The flags passed on to kubectl. `--token` is excluded, because suggested commands print them."""
 
 Arguments = argparse.Namespace
-Command = Callable[[ClusterState, Arguments], str]
+Handler = Callable[[ClusterState, Arguments], str]
 
 
 def run(words: Sequence[str] | None = None) -> int:
@@ -83,7 +82,11 @@ def _members(cluster_state: ClusterState, arguments: Arguments) -> str:
     return format_members(cluster_state)
 
 
-def _explain(cluster_state: ClusterState, operator: OperatorLiveness) -> str:
+def _explain(cluster_state: ClusterState, _: Arguments) -> str:
+    return _explanation(cluster_state, find_operator(cluster_state))
+
+
+def _explanation(cluster_state: ClusterState, operator: OperatorLiveness) -> str:
     try:
         pods = pods_of(cluster_state)
     except CallFailed:
@@ -95,7 +98,7 @@ def _report(cluster_state: ClusterState, arguments: Arguments) -> str:
     operator = find_operator(cluster_state)
     outputs = {
         "status.txt": format_status(cluster_state, operator),
-        "explain.txt": _explain(cluster_state, operator),
+        "explain.txt": _explanation(cluster_state, operator),
     }
     file = arguments.file or Path(
         time.strftime(f"{cluster_state.name}-%Y%m%dT%H%M%SZ.zip", time.gmtime())
@@ -111,9 +114,7 @@ def _recover(cluster_state: ClusterState, arguments: Arguments) -> str:
             arguments.timeout,
         )
     offer = admin_requests.offer_of(cluster_state)
-    confirm = cluster_state.kubectl.line(
-        "bar", "recover", cluster_state.name, "--confirm", offer.token
-    )
+    confirm = cluster_state.command("recover", "--confirm", offer.token)
     return (
         f"{format_offer(offer)}\n\n"
         "Nothing was changed. No data is lost if you bring the other members back.\n"
@@ -125,12 +126,12 @@ def _recover(cluster_state: ClusterState, arguments: Arguments) -> str:
 
 
 def _void(cluster_state: ClusterState, arguments: Arguments) -> str:
-    return void(
-        cluster_state,
-        arguments.entry,
-        ignore_unreachable=arguments.ignore_unreachable,
-        discard_orders=arguments.discard_orders,
-    )
+    """Runs `bitebyte log void` in a pod. The members decide whether that is safe, so it needs no
+    operator. Without an entry, nothing is changed."""
+    entry = [] if arguments.entry is None else [str(arguments.entry)]
+    command = in_ready_pod(cluster_state, "log", "void", *entry, *arguments.passed_on)
+    output = cluster_state.kubectl.run(*command)
+    return output.replace("this command with ", "this command with --entry ").rstrip()
 
 
 def _restore(cluster_state: ClusterState, arguments: Arguments) -> str:
@@ -182,14 +183,11 @@ def _check_recovery_window(source: ClusterState, recovery: Manifest) -> None:
     )
 
 
-def _member_command(make: Callable[[ClusterState, str], admin_requests.AdminRequest]) -> Command:
-    return lambda cluster_state, arguments: submit(
-        cluster_state, lambda current: make(current, arguments.member), arguments.timeout
+def _submit(cluster_state: ClusterState, arguments: Arguments) -> str:
+    member = [arguments.member] if "member" in arguments else []
+    return submit(
+        cluster_state, lambda current: arguments.request(current, *member), arguments.timeout
     )
-
-
-def _cluster_command(make: Callable[[ClusterState], admin_requests.AdminRequest]) -> Command:
-    return lambda cluster_state, arguments: submit(cluster_state, make, arguments.timeout)
 
 
 def _serialize(found: object, output_format: str) -> str:
@@ -207,7 +205,7 @@ def _parse(words: Sequence[str]) -> Arguments:
             parser.error("redirect the archive to a file: add `> BAR.zip`")
         return arguments
     if left and not left[0].startswith("-") and "member" in arguments and arguments.bar is None:
-        # Older versions of argparse parse NAME as MEMBER if a flag comes between them.
+        # argparse parses NAME as MEMBER if a flag comes between them.
         arguments.bar, arguments.member = arguments.member, left.pop(0)
     if left:
         parser.error(f"unrecognized arguments: {' '.join(left)}")
@@ -225,7 +223,7 @@ def _parser() -> argparse.ArgumentParser:
     _add_kubectl_flags(parser)
     commands = parser.add_subparsers(title="commands", metavar="COMMAND", required=True)
 
-    def add(name: str, command: Command, text: str, timeout: str = "") -> argparse.ArgumentParser:
+    def add(name: str, command: Handler, text: str, timeout: str = "") -> argparse.ArgumentParser:
         one = commands.add_parser(name, help=text, description=text, allow_abbrev=False)
         one.set_defaults(command=command)
         _add_kubectl_flags(one)
@@ -248,41 +246,19 @@ def _parser() -> argparse.ArgumentParser:
         one.add_argument(
             "-o", "--output", choices=("json", "yaml"), help="machine-readable output format"
         )
-    text = "explain why the cluster is not ready and how to fix it"
-    add(
-        "explain",
-        lambda cluster_state, _: _explain(cluster_state, find_operator(cluster_state)),
-        text,
-    )
-    for one in (
-        add(
-            "transfer",
-            _member_command(admin_requests.transfer),
-            "transfer leadership to a member",
-            "1m",
-        ),
-        add(
-            "replace",
-            _member_command(admin_requests.replace),
-            "replace a member, retaining its old volume",
-            "10m",
-        ),
-        add(
-            "fence",
-            _member_command(admin_requests.fence),
-            "stop a member but keep its database running",
-            "5m",
-        ),
-        add("unfence", _member_command(admin_requests.unfence), "restart a fenced member", "5m"),
+    add("explain", _explain, "explain why the cluster is not ready and how to fix it")
+    for request, text, timeout in (
+        (admin_requests.transfer, "transfer leadership to a member", "1m"),
+        (admin_requests.replace, "replace a member, retaining its old volume", "10m"),
+        (admin_requests.fence, "stop a member but keep its database running", "5m"),
+        (admin_requests.unfence, "restart a fenced member", "5m"),
+        (admin_requests.hibernate, "stop all pods, retaining their volumes", "5m"),
+        (admin_requests.wake, "resume a hibernated cluster", "10m"),
     ):
-        one.add_argument("member", metavar="MEMBER", help="pod name or member ID")
-    add(
-        "hibernate",
-        _cluster_command(admin_requests.hibernate),
-        "stop all pods, retaining their volumes",
-        "5m",
-    )
-    add("wake", _cluster_command(admin_requests.wake), "resume a hibernated cluster", "10m")
+        one = add(request.__name__, _submit, text, timeout)
+        one.set_defaults(request=request)
+        if request not in (admin_requests.hibernate, admin_requests.wake):
+            one.add_argument("member", metavar="MEMBER", help="pod name or member ID")
     one = add("recover", _recover, "preview or start recovery from quorum loss", "10m")
     one.add_argument(
         "--confirm",
@@ -324,16 +300,14 @@ def _add_void_flags(parser: argparse.ArgumentParser) -> None:
     parser.add_argument(
         "--entry", type=_index, metavar="INDEX", help="the entry to void; omit it to only show"
     )
-    parser.add_argument(
-        "--ignore-unreachable",
-        action="store_true",
-        help="proceed without members that are lost for good",
-    )
-    parser.add_argument(
-        "--discard-orders",
-        action="store_true",
-        help="proceed even if this undoes or changes the orders that the refusal listed",
-    )
+    for flag, text in (
+        ("--ignore-unreachable", "without members that are lost for good"),
+        ("--discard-orders", "even if this undoes or changes the orders that the refusal listed"),
+    ):
+        parser.add_argument(
+            flag, dest="passed_on", action="append_const", const=flag, help=f"proceed {text}"
+        )
+    parser.set_defaults(passed_on=[])
 
 
 def _index(text: str) -> int:

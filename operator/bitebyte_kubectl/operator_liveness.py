@@ -34,7 +34,8 @@ def find_operator(cluster_state: ClusterState) -> OperatorLiveness:
     renewal, because the local clock may be wrong."""
     namespace = cluster_state.cluster.namespace
     try:
-        namespace = _admitted_namespace(cluster_state) or namespace
+        policy = cluster_state.kubectl.get("networkpolicies.networking.k8s.io", cluster_state.name)
+        namespace = admitted_operator_namespace(policy or {}) or namespace
         renewals = _renewals(cluster_state.kubectl.within(namespace))
         if not renewals:
             return OperatorLiveness(
@@ -51,14 +52,6 @@ def find_operator(cluster_state: ClusterState) -> OperatorLiveness:
     state = "running" if is_alive else "NOT RUNNING"
     crash = "" if is_alive else _crash_in(cluster_state.kubectl.within(namespace))
     return OperatorLiveness(namespace, is_alive, f"{state} in namespace {namespace}{crash}")
-
-
-def _admitted_namespace(cluster_state: ClusterState) -> str | None:
-    """Returns the operator's namespace, as recorded in the cluster's NetworkPolicy."""
-    policy = (
-        cluster_state.kubectl.get("networkpolicies.networking.k8s.io", cluster_state.name) or {}
-    )
-    return admitted_operator_namespace(policy)
 
 
 def _crash_in(kubectl: Kubectl) -> str:

@@ -57,8 +57,7 @@ def format_status(cluster_state: ClusterState, operator: OperatorLiveness) -> st
         cluster_state.deletion_notice,
         table(rows),
         format_members(cluster_state),
-        cluster_state.backups_off_warning or _no_store_warning(cluster_state),
-        cluster_state.log_gap_warning,
+        cluster_state.backup_warning or _no_store_warning(cluster_state),
     ]
     if status.placement_warning and leader is not None:
         parts.append(f"Warning: {status.placement_warning}")
@@ -75,7 +74,7 @@ def format_status(cluster_state: ClusterState, operator: OperatorLiveness) -> st
         parts.append(f"Not checked, because the operator may not read them: {unchecked}")
     if available is not None and available.status != "True" and not cluster_state.deletion_notice:
         parts.append(_outage(status, available))
-    explain = cluster_state.kubectl.line("bar", "explain", cluster_state.name)
+    explain = cluster_state.command("explain")
     if operator.is_alive is False or not cluster_state.is_observed:
         parts.append(f"This may be out of date: {explain}")
     elif not cluster_state.is_true(READY):

@@ -54,7 +54,7 @@ def _write(
 ) -> AdminRequest:
     for _ in range(ATTEMPTS_MAX):
         if cluster_state.cluster.spec.paused:
-            explain = cluster_state.kubectl.line("bar", "explain", cluster_state.name)
+            explain = cluster_state.command("explain")
             raise Failure(f"{cluster_state.name} is paused. To see how to resume it: {explain}")
         request = make(cluster_state)
         version = cluster_state.cluster.resource_version

@@ -19,8 +19,6 @@ from cryptography.hazmat.primitives import hashes, serialization
 from cryptography.hazmat.primitives.asymmetric import ec, rsa
 from cryptography.x509.oid import ExtendedKeyUsageOID, NameOID
 
-from bitebyte_operator.resources.naming import Naming
-
 AUTHORITY_VALID_FOR: Final = datetime.timedelta(days=3650)
 LEAF_VALID_FOR: Final = datetime.timedelta(days=365)
 RENEW_BEFORE: Final = datetime.timedelta(days=60)
@@ -86,15 +84,13 @@ def make_leaf(
     name: str,
     dns_names: Sequence[str],
     now: datetime.datetime,
-    *,
-    is_server: bool,
-    is_client: bool,
 ) -> Credential:
-    """Issues a certificate for these DNS names. Raises CertificateUnusable."""
+    """Issues a certificate for these DNS names. One without names is for a client only. Every one
+    is a client's, because the CLI inside a pod uses the pod's. Raises CertificateUnusable."""
     issuer, issuer_key = _read(authority)
     key = ec.generate_private_key(ec.SECP256R1())
-    usages = [ExtendedKeyUsageOID.SERVER_AUTH] if is_server else []
-    usages += [ExtendedKeyUsageOID.CLIENT_AUTH] if is_client else []
+    usages = [ExtendedKeyUsageOID.SERVER_AUTH] if dns_names else []
+    usages.append(ExtendedKeyUsageOID.CLIENT_AUTH)
     builder = (
         _certificate_builder(
             _common_name(name), issuer.subject, key.public_key(), now, LEAF_VALID_FOR
@@ -165,7 +161,7 @@ def adopt_authority(
     if is_authority_expiring(adopted, now):
         raise CertificateUnusable("it has expired or has less than 10% of its lifetime left")
     server_name = next(name for name in dns_names if "*" not in name)
-    leaf = make_leaf(adopted, "trial", dns_names, now, is_server=True, is_client=True)
+    leaf = make_leaf(adopted, "trial", dns_names, now)
     to_server, to_client = ssl.MemoryBIO(), ssl.MemoryBIO()
     client = client_context(adopted.certificate_pem, leaf).wrap_bio(
         to_client, to_server, server_hostname=server_name
@@ -179,17 +175,6 @@ def adopt_authority(
         why = getattr(error, "verify_message", error.reason)
         raise CertificateUnusable(f"certificates that it signs fail verification ({why})") from None
     return adopted
-
-
-def peer_names(naming: Naming) -> tuple[str, ...]:
-    """Returns the peer certificate's names. Peers match a member's name, which is its pod's name,
-    exactly against them."""
-    return (*naming.pod_names, naming.any_pod_dns)
-
-
-def admin_names(naming: Naming) -> tuple[str, ...]:
-    """Returns the admin certificate's names, which the operator verifies when it connects."""
-    return (naming.any_pod_dns, *(naming.pod_dns(pod) for pod in naming.pod_names))
 
 
 def client_context(authority_pem: bytes, leaf: Credential) -> ssl.SSLContext:

@@ -16,7 +16,7 @@ from bitebyte_operator.admin_client import AdminClient, AdminError, PodAddress
 from bitebyte_operator.kube import Kube
 from bitebyte_operator.model.cluster import BarCluster
 from bitebyte_operator.model.observed import Observed
-from bitebyte_operator.resources.naming import Manifest, Naming
+from bitebyte_operator.resources.naming import Manifest, Naming, build_manifest
 from bitebyte_operator.resources.pod import ENCRYPTION_KEYS_FILE
 from bitebyte_operator.resources.pruning import NO_PRUNE, missing_annotations
 
@@ -82,20 +82,14 @@ async def ensure_secret(kube: Kube, cluster: BarCluster, key_file: str) -> None:
     labels = Naming(cluster).labels("encryption")
     # Argo CD prunes an object without an owner if this label names one of its applications.
     del labels["app.kubernetes.io/instance"]
-    await kube.create(
-        {
-            "apiVersion": "v1",
-            "kind": "Secret",
-            "metadata": {
-                "name": name,
-                "namespace": cluster.namespace,
-                "labels": labels,
-                "annotations": NO_PRUNE,
-            },
-            "type": "Opaque",
-            "data": {ENCRYPTION_KEYS_FILE: base64.b64encode(key_file.encode()).decode()},
-        }
-    )
+    metadata = {
+        "name": name,
+        "namespace": cluster.namespace,
+        "labels": labels,
+        "annotations": NO_PRUNE,
+    }
+    data = {ENCRYPTION_KEYS_FILE: base64.b64encode(key_file.encode()).decode()}
+    await kube.create(build_manifest("Secret", metadata, type="Opaque", data=data))
 
 
 async def _get(kube: Kube, cluster: BarCluster) -> Manifest | None:

@@ -7,21 +7,20 @@ without processing them are retried here; the reconcile loop retries the rest.
 
 import asyncio
 import contextlib
-from collections.abc import Awaitable, Callable
-from typing import Any, ClassVar, Final
+from collections.abc import Callable
+from typing import ClassVar, Final, NamedTuple
 from urllib.parse import quote
 
 import aiohttp
 import msgspec
 from kubernetes.aio.client import ApiClient, ApiException, Configuration
 from kubernetes.aio.dynamic.client import DynamicClient
-from kubernetes.aio.dynamic.resource import Resource, Subresource
 
 from bitebyte_operator import __version__
 from bitebyte_operator.connection.info import Connection, NoConnection
 from bitebyte_operator.connection.login import Login
 from bitebyte_operator.model.object_version import ObjectVersion
-from bitebyte_operator.resources.naming import FIELD_MANAGER, Manifest
+from bitebyte_operator.resources.naming import CLUSTER_SCOPED_KINDS, FIELD_MANAGER, KINDS, Manifest
 
 CALL_S_MAX: Final = 5.0
 """The request timeout: ample for a healthy API server, and shorter than the Lease's deadline."""
@@ -40,61 +39,9 @@ LIST_PAGES_MAX: Final = 20
 """The page limit for one list, including restarts. A cluster has only about a dozen objects of a
 kind, but pages can be short or even empty."""
 
-_KINDS: Final[dict[str, tuple[str, str, str]]] = {
-    "BarBackup": ("bitebyte.io", "v1alpha1", "barbackups"),
-    "BarBackupSchedule": ("bitebyte.io", "v1alpha1", "barbackupschedules"),
-    "BarCluster": ("bitebyte.io", "v1alpha1", "barclusters"),
-    "ConfigMap": ("", "v1", "configmaps"),
-    "EndpointSlice": ("discovery.k8s.io", "v1", "endpointslices"),
-    "Event": ("events.k8s.io", "v1", "events"),
-    "HTTPRoute": ("gateway.networking.k8s.io", "v1", "httproutes"),
-    "Ingress": ("networking.k8s.io", "v1", "ingresses"),
-    "IngressClass": ("networking.k8s.io", "v1", "ingressclasses"),
-    "Lease": ("coordination.k8s.io", "v1", "leases"),
-    "Namespace": ("", "v1", "namespaces"),
-    "NetworkPolicy": ("networking.k8s.io", "v1", "networkpolicies"),
-    "Node": ("", "v1", "nodes"),
-    "PersistentVolume": ("", "v1", "persistentvolumes"),
-    "PersistentVolumeClaim": ("", "v1", "persistentvolumeclaims"),
-    "Pod": ("", "v1", "pods"),
-    "PodDisruptionBudget": ("policy", "v1", "poddisruptionbudgets"),
-    "PriorityClass": ("scheduling.k8s.io", "v1", "priorityclasses"),
-    "Role": ("rbac.authorization.k8s.io", "v1", "roles"),
-    "RoleBinding": ("rbac.authorization.k8s.io", "v1", "rolebindings"),
-    "Secret": ("", "v1", "secrets"),
-    "Service": ("", "v1", "services"),
-    "ServiceAccount": ("", "v1", "serviceaccounts"),
-    "StatefulSet": ("apps", "v1", "statefulsets"),
-    "StorageClass": ("storage.k8s.io", "v1", "storageclasses"),
-}
-"""The group, version and plural of every kind that the operator uses. This avoids the client's
-discovery, which would fetch them at every start and cache them in a file."""
-
-_CLUSTER_SCOPED_KINDS: Final = frozenset(
-    {"IngressClass", "Namespace", "Node", "PersistentVolume", "PriorityClass", "StorageClass"}
-)
-
-_RESOURCES: Final = {
-    kind: Resource(
-        "apis" if group else "api",
-        group,
-        version,
-        kind,
-        namespaced=kind not in _CLUSTER_SCOPED_KINDS,
-        name=plural,
-    )
-    for kind, (group, version, plural) in _KINDS.items()
-}
-
-_METHODS: Final[dict[str, Callable[..., Awaitable[Any]]]] = {
-    "get": DynamicClient.get,
-    "list": DynamicClient.get,
-    "create": DynamicClient.create,
-    "update": DynamicClient.replace,
-    "patch": DynamicClient.patch,
-    "apply": DynamicClient.server_side_apply,
-    "delete": DynamicClient.delete,
-}
+_METHODS: Final = {"list": "get", "create": "post", "update": "put", "apply": "patch"}
+"""The HTTP method of each verb that is not named after it."""
+_APPLY: Final = {"content_type": "application/apply-patch+yaml", "force_conflicts": True}
 
 CallCounter = Callable[[str, str, str, float], None]
 """A callback that receives each request's verb, resource, outcome and duration in seconds."""
@@ -148,26 +95,28 @@ class KubeNotFound(KubeError):
     outcome = "not_found"
 
 
-class _Target(msgspec.Struct, frozen=True):
+class _Target(NamedTuple):
     """One object or, if `name` is empty, all objects of a kind in a namespace."""
 
-    resource: Resource
+    kind: str
     namespace: str
     name: str = ""
+    subresource: str = ""
 
     @property
     def plural(self) -> str:
         """The resource's plural name, including any subresource."""
-        return str(self.resource.name)
-
-    @property
-    def place(self) -> dict[str, str]:
-        """The namespace and name, URL-encoded because the client does not encode them."""
-        return {"namespace": quote(self.namespace, safe=""), "name": quote(self.name, safe="")}
+        return f"{KINDS[self.kind][2]}/{self.subresource}".removesuffix("/")
 
     @property
     def path(self) -> str:
-        return self.resource.path(**self.place).removeprefix("/")
+        """The path, URL-encoded because the client does not encode it."""
+        group, version, plural = KINDS[self.kind]
+        parts = ["apis" if group else "api", group, version]
+        if self.namespace and self.kind not in CLUSTER_SCOPED_KINDS:
+            parts += ["namespaces", self.namespace]
+        parts += [plural, self.name, self.subresource]
+        return "/".join(quote(part, safe="") for part in parts if part)
 
 
 class _Clients:
@@ -211,16 +160,16 @@ class Kube:
     async def get(self, kind: str, namespace: str, name: str) -> Manifest | None:
         """Reads the object without a cache. Returns None if it does not exist."""
         try:
-            return await self._call("get", _Target(_RESOURCES[kind], namespace, name))
+            return await self._call("get", _Target(kind, namespace, name))
         except KubeNotFound:
             return None
 
     async def list(
-        self, kind: str, namespace: str, *, selector: str, fields: str | None = None
+        self, kind: str, namespace: str, *, selector: str = "", fields: str | None = None
     ) -> list[Manifest]:
         """Returns a consistent snapshot of all matching objects. It never returns a partial list,
         because missing objects would be treated as deleted. `fields` is a field selector."""
-        target = _Target(_RESOURCES[kind], namespace)
+        target = _Target(kind, namespace)
         found: list[Manifest] = []
         token: str | None = None
         for _ in range(LIST_PAGES_MAX):
@@ -244,23 +193,17 @@ class Kube:
 
     async def apply(self, manifest: Manifest, *, is_dry_run: bool = False) -> Manifest:
         """Performs a forced server-side apply. Any `metadata.resourceVersion` is a precondition."""
-        options = {"dry_run": "All"} if is_dry_run else {}
-        return await self._write(
-            "apply", _target_of(manifest), manifest, force_conflicts=True, **options
-        )
+        dry_run = "All" if is_dry_run else None
+        return await self._write("apply", _target_of(manifest), manifest, dry_run=dry_run, **_APPLY)
 
     async def apply_status(self, manifest: Manifest) -> Manifest:
         """Performs a forced server-side apply on the `status` subresource."""
-        whole = _target_of(manifest)
-        status = Subresource(
-            whole.resource, kind=manifest["kind"], name=f"{whole.plural}/status", namespaced=True
-        )
-        target = _Target(status, whole.namespace, whole.name)
-        return await self._write("apply", target, manifest, force_conflicts=True)
+        target = _target_of(manifest)._replace(subresource="status")
+        return await self._write("apply", target, manifest, **_APPLY)
 
     async def create(self, manifest: Manifest) -> Manifest:
         """Creates the object. Raises KubeAlreadyExists if the name is taken."""
-        target = _Target(_RESOURCES[manifest["kind"]], manifest["metadata"]["namespace"])
+        target = _Target(manifest["kind"], manifest["metadata"]["namespace"])
         return await self._write("create", target, manifest)
 
     async def replace(self, manifest: Manifest) -> Manifest:
@@ -270,7 +213,7 @@ class Kube:
     async def merge(self, kind: str, namespace: str, name: str, change: Manifest) -> Manifest:
         """Sends a JSON merge patch, for fields that have other writers too. Include
         `metadata.resourceVersion` and `uid` in `change` as preconditions."""
-        target = _Target(_RESOURCES[kind], namespace, name)
+        target = _Target(kind, namespace, name)
         return await self._write(
             "patch", target, change, content_type="application/merge-patch+json"
         )
@@ -294,7 +237,7 @@ class Kube:
             **({"gracePeriodSeconds": 0} if is_forced else {}),
             "preconditions": version.preconditions,
         }
-        target = _Target(_RESOURCES[kind], namespace, version.name)
+        target = _Target(kind, namespace, version.name)
         with contextlib.suppress(KubeNotFound):
             await self._call("delete", target, body=options)
 
@@ -378,8 +321,8 @@ class Kube:
         client = await self._clients.of(connection, self._monotonic())
         if verb not in ("get", "list"):
             self.before_write()
-        response: aiohttp.ClientResponse = await _METHODS[verb](
-            client, target.resource, serialize=False, **target.place, **options
+        response: aiohttp.ClientResponse = await client.request(
+            _METHODS.get(verb, verb), target.path, serialize=False, **options
         )
         async with response:
             return msgspec.json.decode(await response.read())
@@ -387,12 +330,12 @@ class Kube:
 
 def path_of(kind: str, namespace: str, name: str = "") -> str:
     """Returns the API path of a collection, or of one object if `name` is given."""
-    return _Target(_RESOURCES[kind], namespace, name).path
+    return _Target(kind, namespace, name).path
 
 
 def _target_of(manifest: Manifest) -> _Target:
     metadata = manifest["metadata"]
-    return _Target(_RESOURCES[manifest["kind"]], metadata["namespace"], metadata["name"])
+    return _Target(manifest["kind"], metadata["namespace"], metadata["name"])
 
 
 def _client_of(connection: Connection) -> ApiClient:

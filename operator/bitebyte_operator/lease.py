@@ -12,7 +12,7 @@ from typing import Final
 import structlog
 
 from bitebyte_operator.kube import Kube, KubeConflict, KubeError, KubeNotFound
-from bitebyte_operator.resources.naming import Manifest
+from bitebyte_operator.resources.naming import Manifest, build_manifest
 from bitebyte_operator.timestamps import to_micro_text
 
 log = structlog.get_logger()
@@ -144,15 +144,13 @@ class Lease:
         is_ours = spec.get("holderIdentity") == self._holder
         transitions = spec.get("leaseTransitions", 0)
         metadata = found["metadata"] if found is not None else {}
-        return {
-            "apiVersion": "coordination.k8s.io/v1",
-            "kind": "Lease",
-            "metadata": {**metadata, "name": self._name, "namespace": self._namespace},
-            "spec": {
-                "holderIdentity": self._holder,
-                "leaseDurationSeconds": DURATION_S,
-                "acquireTime": spec.get("acquireTime", now) if is_ours else now,
-                "renewTime": now,
-                "leaseTransitions": transitions if is_ours else transitions + 1,
-            },
+        new_spec = {
+            "holderIdentity": self._holder,
+            "leaseDurationSeconds": DURATION_S,
+            "acquireTime": spec.get("acquireTime", now) if is_ours else now,
+            "renewTime": now,
+            "leaseTransitions": transitions if is_ours else transitions + 1,
         }
+        return build_manifest(
+            "Lease", {**metadata, "name": self._name, "namespace": self._namespace}, spec=new_spec
+        )

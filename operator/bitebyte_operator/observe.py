@@ -38,16 +38,10 @@ from bitebyte_operator.pod_rejections import PodRejections
 from bitebyte_operator.reference_checks import ReferenceChecker
 from bitebyte_operator.release_checks import ReleaseChecks
 from bitebyte_operator.resources import pruning
-from bitebyte_operator.resources.naming import Manifest, Naming
-from bitebyte_operator.resources.owned import (
-    OperatorEnvironment,
-    conflict_message,
-    owned_kinds,
-    owned_objects,
-)
+from bitebyte_operator.resources.naming import OPERATOR_TLS, Manifest, Naming
+from bitebyte_operator.resources.owned import OperatorEnvironment, conflict_message, owned_objects
 from bitebyte_operator.resources.pod import with_strict_spread
 from bitebyte_operator.resources.pruning import CLAIM
-from bitebyte_operator.resources.secrets import OPERATOR_TLS
 from bitebyte_operator.routes import RouteRegistry
 from bitebyte_operator.settled import SettledObjects, ref_of
 from bitebyte_operator.volumes import Volumes
@@ -371,7 +365,9 @@ class Observer:
 
     async def _check_all_objects(self, cluster: BarCluster, cluster_id: str) -> _Objects:
         wanted, naming = self._wanted(cluster, cluster_id), Naming(cluster)
-        refs = owned_kinds(cluster)
+        refs = list(wanted)
+        if cluster.spec.ingress is None:  # An earlier one may have to be deleted.
+            refs.append(("Ingress", cluster.name))
         found = await asyncio.gather(
             *(self._kube.get(kind, cluster.namespace, name) for kind, name in refs)
         )
@@ -450,7 +446,7 @@ class Observer:
 
     async def _connect(self, cluster: BarCluster) -> None:
         """Creates the admin client, or recreates it if the operator's certificate has changed."""
-        name = f"{cluster.name}-{OPERATOR_TLS}"
+        name = Naming(cluster).secret(OPERATOR_TLS)
         secret = await self._kube.get("Secret", cluster.namespace, name)
         version = _version_of(secret)
         if version == self._admin_secret_version:

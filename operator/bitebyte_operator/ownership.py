@@ -14,6 +14,7 @@ from bitebyte_operator.decide.operator_conflict import CHALLENGE_REASON, challen
 from bitebyte_operator.events import EventPoster
 from bitebyte_operator.kube import Kube
 from bitebyte_operator.model.decision import Event
+from bitebyte_operator.model.object_version import ObjectVersion
 from bitebyte_operator.model.status import OPERATOR_CONFLICT, Condition, StatusRecord
 from bitebyte_operator.parsing import controller_of, read_cluster
 from bitebyte_operator.resources.naming import Manifest
@@ -102,7 +103,7 @@ class Ownership:
     async def _record(self, manifest: Manifest) -> Manifest:
         """Writes the annotation. Of two racing operators, the precondition rejects the second."""
         metadata = manifest["metadata"]
-        change = {key: metadata[key] for key in ("uid", "resourceVersion")}
+        change = ObjectVersion.of(manifest).preconditions
         change["annotations"] = {OWNER: self._environment.operator_id}
         return await self._kube.merge(
             "BarCluster", metadata["namespace"], metadata["name"], {"metadata": change}

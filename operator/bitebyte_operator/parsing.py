@@ -137,7 +137,7 @@ def read_pod(manifest: Manifest, cluster: BarCluster) -> Pod | None:
     is_orphan = owner is None and metadata.get("labels", {}).get(_POD_NAME) == metadata["name"]
     if ordinal is None or not (is_ours or is_orphan):
         return None
-    ready = _condition(status, "Ready")
+    ready = condition_of(status, "Ready")
     is_ready = ready.get("status") == "True"
     changed = ready.get("lastTransitionTime") or metadata.get("creationTimestamp")
     away_since_s = to_seconds(changed) if changed and not is_ready else None
@@ -165,7 +165,7 @@ def read_pod(manifest: Manifest, cluster: BarCluster) -> Pod | None:
         # The node controller changes only Ready, whereas a kubelet updates both conditions.
         is_node_down=ready.get("status") == "False"
         and ready.get("reason") != "ReadinessGatesNotReady"
-        and _condition(status, "ContainersReady").get("status") == "True",
+        and condition_of(status, "ContainersReady").get("status") == "True",
         zone=metadata.get("labels", {}).get(ZONE, ""),
         is_deleting="deletionTimestamp" in metadata,
         gone_by_s=_time_of(manifest, "deletionTimestamp"),
@@ -197,7 +197,9 @@ def read_claim(manifest: Manifest, cluster: BarCluster) -> Claim | None:
         return None
     annotations, status = _annotations(manifest), manifest.get("status", {})
     requested_bytes, storage_class = _requested_storage(manifest)
-    failed = _condition(status, "ControllerResizeError") or _condition(status, "NodeResizeError")
+    failed = condition_of(status, "ControllerResizeError") or condition_of(
+        status, "NodeResizeError"
+    )
     is_volume_gone = status.get("phase") == "Lost"
     return Claim(
         name=metadata["name"],
@@ -239,13 +241,13 @@ def first_wait(status: Manifest) -> tuple[str, str, Manifest]:
         waiting = state.get("state", {}).get("waiting")
         if waiting and waiting.get("reason", "") not in _NORMAL_WAITING:
             return waiting.get("reason", ""), waiting.get("message", ""), state
-    scheduled = _condition(status, "PodScheduled")
+    scheduled = condition_of(status, "PodScheduled")
     if scheduled.get("status") == "False" and scheduled.get("reason") == "Unschedulable":
         return "Unschedulable", scheduled.get("message", ""), {}
     return "", "", {}
 
 
-def _condition(status: Manifest, condition_type: str) -> Manifest:
+def condition_of(status: Manifest, condition_type: str) -> Manifest:
     conditions = status.get("conditions", ())
     return next((condition for condition in conditions if condition["type"] == condition_type), {})
 

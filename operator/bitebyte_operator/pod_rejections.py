@@ -65,7 +65,7 @@ class PodRejections:
     async def _refresh(self, cluster: BarCluster, uid: str) -> None:
         try:
             events = await self._kube.list(
-                "Event", cluster.namespace, selector="", fields=f"regarding.uid={uid}"
+                "Event", cluster.namespace, fields=f"regarding.uid={uid}"
             )
             unlabelled = [name for name in self._absent if await self._is_unlabelled(cluster, name)]
         except KubeError:  # A failed lookup must not block repairs.
@@ -75,9 +75,7 @@ class PodRejections:
 
     async def _is_unlabelled(self, cluster: BarCluster, pod_name: str) -> bool:
         # The operator may list pods, but not get them.
-        found = await self._kube.list(
-            "Pod", cluster.namespace, selector="", fields=f"metadata.name={pod_name}"
-        )
+        found = await self._kube.list("Pod", cluster.namespace, fields=f"metadata.name={pod_name}")
         wanted = Naming(cluster).selector.items()
         return any(wanted - one["metadata"].get("labels", {}).items() for one in found)
 

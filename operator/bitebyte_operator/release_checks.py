@@ -1,7 +1,7 @@
 """Runs and reads the pod that asks a new node image for its release."""
 
 from collections.abc import Callable, Sequence
-from typing import Annotated, Final
+from typing import Final
 
 import msgspec
 
@@ -26,16 +26,6 @@ RETRY_S: Final = 15.0
 _PULL_FAILURES: Final = frozenset(
     {"ErrImageNeverPull", "ErrImagePull", "ImagePullBackOff", "InvalidImageName"}
 )
-
-_Level = Annotated[int, msgspec.Meta(ge=0, lt=2**31)]
-
-
-class _Answer(msgspec.Struct, rename="camel"):
-    """The pod's termination message, within the bounds of the CRD's status."""
-
-    version: Annotated[str, msgspec.Meta(max_length=64)]
-    level: _Level
-    level_floor: _Level
 
 
 class ReleaseChecks:
@@ -78,13 +68,11 @@ class ReleaseChecks:
         metadata, rejection = check["metadata"], ""
         pod_name = f"{metadata['name']}-0"
         # The operator may list pods, but not get them.
-        pods = await self._kube.list(
-            "Pod", cluster.namespace, selector="", fields=f"metadata.name={pod_name}"
-        )
+        pods = await self._kube.list("Pod", cluster.namespace, fields=f"metadata.name={pod_name}")
         run = read_run(check, pods[0].get("status", {}) if pods else {}, cluster)
         if not pods and not run.is_outdated:
             events = await self._kube.list(
-                "Event", cluster.namespace, selector="", fields=f"regarding.uid={metadata['uid']}"
+                "Event", cluster.namespace, fields=f"regarding.uid={metadata['uid']}"
             )
             rejection = rejection_of(pod_name, events)
         return ReleaseCheck(held_images=self.held_images, run=run, rejection=rejection)
@@ -160,7 +148,7 @@ def read_run(check: Manifest, pod_status: Manifest, cluster: BarCluster) -> Chec
 def _read_answer(container: Manifest, images: Images) -> Release | None:
     message = container.get("state", {}).get("terminated", {}).get("message", "")
     try:
-        answer = msgspec.json.decode(message, type=_Answer)
+        answer = msgspec.json.decode(message, type=Manifest)
+        return msgspec.convert(answer | {"images": images}, Release)
     except msgspec.DecodeError:
         return None
-    return Release(images=images, **msgspec.structs.asdict(answer))

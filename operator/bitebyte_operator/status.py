@@ -6,7 +6,7 @@ import msgspec
 
 from bitebyte_operator.model.cluster import BarCluster
 from bitebyte_operator.model.status import StatusRecord
-from bitebyte_operator.resources.naming import Manifest
+from bitebyte_operator.resources.naming import Manifest, build_manifest
 from bitebyte_operator.timestamps import to_seconds, to_text
 
 _TIMESTAMP_FIELDS: Final = frozenset(
@@ -42,12 +42,8 @@ def write_status(record: StatusRecord) -> Manifest:
 
 def status_patch(cluster: BarCluster, record: StatusRecord) -> Manifest:
     """Builds a server-side apply patch that succeeds only if the BarCluster is unchanged."""
-    return {
-        "apiVersion": "bitebyte.io/v1alpha1",
-        "kind": "BarCluster",
-        "metadata": {"name": cluster.name, "namespace": cluster.namespace, **cluster.preconditions},
-        "status": write_status(record),
-    }
+    metadata = {"name": cluster.name, "namespace": cluster.namespace, **cluster.preconditions}
+    return build_manifest("BarCluster", metadata, status=write_status(record))
 
 
 def is_same_status(manifest: Manifest, record: StatusRecord) -> bool:

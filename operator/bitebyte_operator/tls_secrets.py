@@ -20,7 +20,6 @@ from bitebyte_operator.certificates import (
     Authority,
     CertificateUnusable,
     Credential,
-    admin_names,
     adopt_authority,
     client_context,
     is_authority_valid,
@@ -29,21 +28,21 @@ from bitebyte_operator.certificates import (
     issued_at,
     make_authority,
     make_leaf,
-    peer_names,
 )
 from bitebyte_operator.kube import Kube, KubeAlreadyExists
+from bitebyte_operator.model.object_version import ObjectVersion
 from bitebyte_operator.model.observed import Drift, ObjectRef
-from bitebyte_operator.resources.naming import Manifest, Naming
-from bitebyte_operator.resources.owned import conflict_message
-from bitebyte_operator.resources.secrets import (
+from bitebyte_operator.resources.naming import (
     ADMIN_CA,
     ADMIN_TLS,
     OPERATOR_TLS,
     PEER_CA,
     PEER_TLS,
-    build_authority_secret,
-    build_leaf_secret,
+    Manifest,
+    Naming,
+    build_manifest,
 )
+from bitebyte_operator.resources.owned import conflict_message
 
 AUTHORITIES: Final = (PEER_CA, ADMIN_CA)
 LEAVES: Final = {PEER_TLS: PEER_CA, ADMIN_TLS: ADMIN_CA, OPERATOR_TLS: ADMIN_CA}
@@ -70,31 +69,22 @@ class CertificateSet(msgspec.Struct, frozen=True):
 
 def secret_names(naming: Naming) -> tuple[str, ...]:
     """Returns the names of the TLS Secrets, in creation order."""
-    return tuple(f"{naming.name}-{purpose}" for purpose in (*AUTHORITIES, *LEAVES))
+    return tuple(naming.secret(purpose) for purpose in (*AUTHORITIES, *LEAVES))
 
 
 async def find_missing(kube: Kube, naming: Naming, now: datetime.datetime) -> tuple[str, ...]:
     """Returns the Secrets to create, renew or adopt. Raises SecretConflict or KubeError."""
     purposes = (*AUTHORITIES, *LEAVES)
-    found = await asyncio.gather(
-        *(kube.get("Secret", naming.namespace, f"{naming.name}-{one}") for one in purposes)
-    )
+    found = await asyncio.gather(*(_get(kube, naming, one) for one in purposes))
     secrets = dict(zip(purposes, found, strict=True))
     authorities = {one: _authority_in(secrets[one], naming, now) for one in AUTHORITIES}
     missing = [
-        one
-        for one in AUTHORITIES
-        if authorities[one] is None or not _is_owned(secrets[one], naming)
+        one for one in AUTHORITIES if not (authorities[one] and _is_owned(secrets[one], naming))
     ]
     for purpose, signer in LEAVES.items():
-        leaf, authority = _require_owned(secrets[purpose], naming), authorities[signer]
-        if (
-            authority is None
-            or leaf is None
-            or not _is_valid(leaf, authority, naming, purpose, now)
-        ):
+        if not _is_current(secrets[purpose], authorities[signer], naming, purpose, now):
             missing.append(purpose)
-    return tuple(f"{naming.name}-{one}" for one in missing)
+    return tuple(map(naming.secret, missing))
 
 
 async def find_drift(kube: Kube, naming: Naming, name: str) -> Drift | None:
@@ -122,27 +112,15 @@ async def make_secret(kube: Kube, naming: Naming, name: str, now: datetime.datet
         await _ensure_authority(kube, naming, purpose, now)
         return
     authority = await _ensure_authority(kube, naming, LEAVES[purpose], now)
-    found = _require_owned(await kube.get("Secret", naming.namespace, name), naming)
-    if found is not None and _is_valid(found, authority, naming, purpose, now):
+    if _is_current(await _get(kube, naming, purpose), authority, naming, purpose, now):
         return
-    leaf = make_leaf(
-        authority.signer,
-        name,
-        _names_for(naming, purpose),
-        now,
-        is_server=purpose != OPERATOR_TLS,
-        # The CLI inside a pod uses the pod's certificate as its admin API client certificate.
-        is_client=True,
-    )
-    await kube.apply(
-        build_leaf_secret(
-            naming,
-            purpose,
-            authority_pem=authority.trusted_pem,
-            certificate_pem=leaf.certificate_pem,
-            key_pem=leaf.key_pem,
-        )
-    )
+    leaf = make_leaf(authority.signer, name, naming.certificate_names(purpose), now)
+    files = {
+        "ca.crt": authority.trusted_pem,
+        "tls.crt": leaf.certificate_pem,
+        "tls.key": leaf.key_pem,
+    }
+    await kube.apply(_secret(naming, purpose, "kubernetes.io/tls", files))
 
 
 def operator_context(secret: Manifest) -> ssl.SSLContext:
@@ -168,8 +146,8 @@ async def read_certificate_set(
         return None
     certificate_set = None
     for one in (leaf for leaf, signer in LEAVES.items() if signer == purpose):
-        found = _require_owned(await _get(kube, naming, one), naming)
-        if found is None or not _is_valid(found, authority, naming, one, now):
+        found = await _get(kube, naming, one)
+        if found is None or not _is_current(found, authority, naming, one, now):
             return None
         if one != OPERATOR_TLS:
             trusted_pem, leaf = _leaf_in(found)
@@ -191,7 +169,7 @@ async def write_authority(kube: Kube, secret: Manifest, authority: Authority) ->
     }
     metadata = secret["metadata"]
     change = {
-        "metadata": {key: metadata[key] for key in ("uid", "resourceVersion")},
+        "metadata": ObjectVersion.of(secret).preconditions,
         "data": {name: base64.b64encode(text).decode() or None for name, text in files.items()},
     }
     await kube.merge("Secret", metadata["namespace"], metadata["name"], change)
@@ -208,14 +186,14 @@ def supplied_authority(
     """Returns the CA in a user-supplied TLS Secret. Raises CertificateUnusable."""
     if secret is None:
         raise CertificateUnusable("it does not exist")
-    names = peer_names(naming) if purpose == PEER_CA else admin_names(naming)
+    names = naming.certificate_names(PEER_TLS if purpose == PEER_CA else ADMIN_TLS)
     return adopt_authority(
         Credential(_file(secret, "tls.crt"), _file(secret, "tls.key")), names, now
     )
 
 
 async def _get(kube: Kube, naming: Naming, purpose: str) -> Manifest | None:
-    return await kube.get("Secret", naming.namespace, f"{naming.name}-{purpose}")
+    return await kube.get("Secret", naming.namespace, naming.secret(purpose))
 
 
 async def _ensure_authority(
@@ -225,11 +203,8 @@ async def _ensure_authority(
     if found is not None:
         return found
     created = new_authority(naming, purpose, now)
-    secret = build_authority_secret(
-        naming, purpose, certificate_pem=created.certificate_pem, key_pem=created.key_pem
-    )
     try:
-        await kube.create(secret)
+        await kube.create(_authority_secret(naming, purpose, created))
     except KubeAlreadyExists:
         found = await _load_authority(kube, naming, purpose, now)
         if found is None:
@@ -250,13 +225,21 @@ async def _load_authority(
         found = Authority(new_authority(naming, purpose, now))
         await write_authority(kube, secret, found)
     elif not naming.owns(secret):
-        signer = found.signer
-        owned = build_authority_secret(
-            naming, purpose, certificate_pem=signer.certificate_pem, key_pem=signer.key_pem
-        )
-        preconditions = {key: secret["metadata"][key] for key in ("uid", "resourceVersion")}
+        owned = _authority_secret(naming, purpose, found.signer)
+        preconditions = ObjectVersion.of(secret).preconditions
         await kube.apply(owned | {"metadata": owned["metadata"] | preconditions})
     return found
+
+
+def _authority_secret(naming: Naming, purpose: str, signer: Credential) -> Manifest:
+    files = {"ca.crt": signer.certificate_pem, "ca.key": signer.key_pem}
+    return _secret(naming, purpose, "Opaque", files)
+
+
+def _secret(naming: Naming, purpose: str, kind: str, files: dict[str, bytes]) -> Manifest:
+    metadata = naming.metadata(naming.secret(purpose), "certificates")
+    data = {name: base64.b64encode(text).decode() for name, text in files.items()}
+    return build_manifest("Secret", metadata, type=kind, data=data)
 
 
 def _is_owned(secret: Manifest | None, naming: Naming) -> bool:
@@ -272,11 +255,9 @@ def _is_orphan(secret: Manifest) -> bool:
     )
 
 
-def _require_owned(secret: Manifest | None, naming: Naming) -> Manifest | None:
-    """Returns the Secret unchanged. Raises SecretConflict if this BarCluster does not own it."""
+def _require_owned(secret: Manifest | None, naming: Naming) -> None:
     if secret is not None and not naming.owns(secret):
         raise SecretConflict(conflict_message("Secret", secret))
-    return secret
 
 
 def _authority_in(
@@ -311,21 +292,23 @@ def _authority_in(
     )
 
 
-def _is_valid(
-    secret: Manifest, authority: Authority, naming: Naming, purpose: str, now: datetime.datetime
+def _is_current(
+    secret: Manifest | None,
+    authority: Authority | None,
+    naming: Naming,
+    purpose: str,
+    now: datetime.datetime,
 ) -> bool:
+    """Returns whether the leaf can stay. Raises SecretConflict if it has another owner."""
+    _require_owned(secret, naming)
+    if secret is None or authority is None:
+        return False
     try:
         authority_pem, leaf = _leaf_in(secret)
     except CertificateUnusable:
         return False
     is_match = authority_pem == authority.trusted_pem
-    return is_match and is_leaf_valid(leaf, authority_pem, _names_for(naming, purpose), now)
-
-
-def _names_for(naming: Naming, purpose: str) -> tuple[str, ...]:
-    if purpose == PEER_TLS:
-        return peer_names(naming)
-    return admin_names(naming) if purpose == ADMIN_TLS else ()
+    return is_match and is_leaf_valid(leaf, authority_pem, naming.certificate_names(purpose), now)
 
 
 def _leaf_in(secret: Manifest) -> tuple[bytes, Credential]:

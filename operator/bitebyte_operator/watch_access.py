@@ -104,7 +104,7 @@ class WatchAccess:
     async def _has_clusters(self) -> bool:
         for namespace in self.configured or ("",):
             with contextlib.suppress(KubeForbidden):
-                if await self._kube.list("BarCluster", namespace, selector=""):
+                if await self._kube.list("BarCluster", namespace):
                     return True
         return False
 

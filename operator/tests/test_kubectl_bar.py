@@ -11,7 +11,7 @@ from decide_builders import barcluster, decided
 from msgspec.structs import replace
 
 from bitebyte_kubectl import admin_requests
-from bitebyte_kubectl.advice import ADVICE, HEALTHY_REASONS
+from bitebyte_kubectl.advice import ADVICE, HEALTHY_REASONS, INTRODUCTIONS, advice_for
 from bitebyte_kubectl.backups import restored_manifest
 from bitebyte_kubectl.cluster import ClusterState, parse_cluster_state, with_namespace_state
 from bitebyte_kubectl.explain import explanation
@@ -22,7 +22,7 @@ from bitebyte_kubectl.status_tables import format_status
 from bitebyte_kubectl.submission import progress_of
 from bitebyte_kubectl.support_bundle import redacted
 from bitebyte_operator import decide
-from bitebyte_operator.decide.conditions import OPERATION_REASONS
+from bitebyte_operator.decide.conditions import OPERATION_REASONS, REASONS_NEEDING_INTERVENTION
 from bitebyte_operator.decide.diagnosis import NOT_RUNNING_REASONS
 from bitebyte_operator.model.admin_requests import FENCE, REPLACE, AdminRequests
 
@@ -61,7 +61,7 @@ def cluster_state_with(
     return parse_cluster_state(Kubectl(("--context=far away",)), manifest)
 
 
-def test_advice_covers_exactly_the_operators_condition_reasons() -> None:
+def test_advice_names_only_the_operators_condition_reasons() -> None:
     words = {
         node.value
         for file in Path(decide.__file__).parent.rglob("*.py")
@@ -70,8 +70,16 @@ def test_advice_covers_exactly_the_operators_condition_reasons() -> None:
         if isinstance(node, ast.Constant)
         and re.fullmatch(r"([A-Z][a-z]+)+", repr(node.value)[1:-1])
     }
-    assert words - NO_REASONS == {*ADVICE, *HEALTHY_REASONS}, "see bitebyte_kubectl/advice.py"
-    assert all(one.remedy.endswith(":") == bool(one.command) for one in ADVICE.values())
+    assert words - NO_REASONS >= {*ADVICE, *HEALTHY_REASONS}, "see bitebyte_kubectl/advice.py"
+    assert all(text.endswith(":") for text in INTRODUCTIONS.values())
+
+
+def test_advice_asks_for_action_only_if_the_operator_is_not_handling_it() -> None:
+    for reason in REASONS_NEEDING_INTERVENTION:
+        advice = advice_for(reason, can_recover=True)
+        assert advice.remedy or advice.command, reason
+    for reason in OPERATION_REASONS.values():
+        assert not advice_for(reason, can_recover=True).remedy, reason
 
 
 def test_explain_shows_a_repeated_message_once_and_keeps_the_context_in_commands() -> None:
@@ -90,7 +98,7 @@ def test_explain_does_not_recommend_a_recovery_that_would_be_refused() -> None:
 def test_explain_shows_an_unknown_reason_with_its_message() -> None:
     text = explanation(cluster_state_with("Flooded", "Mop it."), ALIVE, None)
     assert "Flooded: Mop it." in text
-    assert "older than the operator" in text
+    assert "Follow the message above" in text
 
 
 def test_explain_warns_of_a_stale_status_when_the_pods_contradict_it() -> None:

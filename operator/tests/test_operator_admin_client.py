@@ -51,7 +51,7 @@ def bar() -> FakeCluster:
 @pytest.fixture
 def pod(bar: FakeCluster, authority: Credential, tmp_path: Path) -> Iterator[PodAddress]:
     """Runs a fake node with the wildcard certificate that all pods share."""
-    leaf = make_leaf(authority, "bar-admin-tls", [ANY_DNS], now(), is_server=True, is_client=True)
+    leaf = make_leaf(authority, "bar-admin-tls", [ANY_DNS], now())
     (tmp_path / "ca.crt").write_bytes(authority.certificate_pem)
     (tmp_path / "tls.crt").write_bytes(leaf.certificate_pem)
     (tmp_path / "tls.key").write_bytes(leaf.key_pem)
@@ -62,7 +62,7 @@ def pod(bar: FakeCluster, authority: Credential, tmp_path: Path) -> Iterator[Pod
 
 
 def call[T](authority: Credential, what: Callable[[AdminClient], Awaitable[T]]) -> T:
-    leaf = make_leaf(authority, "bar-operator-tls", [], now(), is_server=False, is_client=True)
+    leaf = make_leaf(authority, "bar-operator-tls", [], now())
     context = client_context(authority.certificate_pem, leaf)
 
     async def once() -> T:
@@ -160,7 +160,7 @@ def test_leaf_is_invalid_if_expiring_from_another_ca_or_missing_a_name(
     authority: Credential,
 ) -> None:
     begun = make_authority("a", NOW)
-    leaf = make_leaf(begun, "leaf", [ANY_DNS], NOW, is_server=True, is_client=True)
+    leaf = make_leaf(begun, "leaf", [ANY_DNS], NOW)
 
     def is_good(names: list[str], days: int, of: Credential = begun) -> bool:
         later = NOW + datetime.timedelta(days=days)

@@ -1,9 +1,12 @@
 """Mutation tests for the model checker: removing any rule from `decide`, or injecting a known
 bug, must violate an invariant."""
 
+from functools import partial
+
 import pytest
 import test_operator_cordon as cordons
 import test_operator_decide_halts as halts
+import test_operator_decide_image_change as images
 import test_operator_leader_endpoint as endpoints
 from decide_explore import explore
 from decide_mutants import MUTANTS, Mutant
@@ -60,8 +63,15 @@ TEST_OF_RULE = {
     "change_no_members_while_halted": halts.test_a_halted_cluster_keeps_an_unwanted_learner,
     "publish_the_leader": endpoints.test_stale_endpoint_is_pointed_at_the_leader,
     "leave_a_cordoned_machine": cordons.test_leadership_leaves_a_cordoned_machine,
+    "check_a_new_image": images.test_next_release_is_checked_then_accepted_then_rolled_out,
+    "stop_all_pods_for_a_new_image": partial(
+        images.test_consent_stops_all_members_and_starts_them_once_all_are_gone, missed=()
+    ),
+    "let_all_pods_stop": partial(
+        images.test_status_and_waking_wait_for_a_pod_whose_kubelet_is_away, is_woken=True
+    ),
 }
-"""The model has no halts, Services or cordons, so these rules are covered by example."""
+"""The model has no halts, Services, cordons or releases, so these rules are covered by example."""
 
 
 @pytest.mark.parametrize("rule", rules.RULES, ids=lambda rule: rule.__name__)

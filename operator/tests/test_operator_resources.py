@@ -13,7 +13,7 @@ from bitebyte.api.openapi import build_api
 from bitebyte_operator.model.cluster import BarCluster, BarClusterSpec
 from bitebyte_operator.resources.ingress import BODY_MIB_MAX
 from bitebyte_operator.resources.naming import Manifest, Naming
-from bitebyte_operator.resources.owned import OperatorEnvironment, owned_kinds, owned_objects
+from bitebyte_operator.resources.owned import OperatorEnvironment, owned_objects
 from bitebyte_operator.resources.pod import GRACE_PERIOD_S, SHUTDOWN_DELAY_S
 from bitebyte_operator.resources.pruning import NO_PRUNE
 
@@ -135,11 +135,9 @@ def test_manifests_are_deterministic() -> None:
     assert objects_of(EVERYTHING) == objects_of(EVERYTHING)
 
 
-def test_owned_kinds_lists_every_generated_object() -> None:
-    known = {f"{kind} {name}" for kind, name in owned_kinds(bar_cluster(EVERYTHING))}
-
-    assert set(objects_of(EVERYTHING)) == known
-    assert known - set(objects_of(SPEC)) == {"Ingress bar"}
+def test_only_the_ingress_is_optional() -> None:
+    """The observer looks for no other unwanted object to delete."""
+    assert set(objects_of(EVERYTHING)) ^ set(objects_of(SPEC)) == {"Ingress bar"}
 
 
 def test_every_object_has_an_owner_reference_and_standard_labels(

@@ -31,7 +31,7 @@ from bitebyte_operator.rotation.steps import LoadedCertificates, blocking_pods
 pytestmark = pytest.mark.part("components", order=2)
 
 
-PODS = NAMING.pod_names[:3]
+PODS = tuple(map(barcluster().pod_name, range(3)))
 MOUNTED = ("peer-tls", "admin-tls")
 YEAR = timedelta(days=365)
 NAMED = CertificatesSpec(peer_authority_secret_name="peer", admin_authority_secret_name="admin")

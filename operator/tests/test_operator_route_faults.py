@@ -88,7 +88,7 @@ async def test_edited_ingress_class_is_reported_until_it_exists(scene):
 def site_certificate(*names, age_days=0):
     issued = utc_now() - datetime.timedelta(days=age_days)
     authority = make_authority("ca", issued)
-    return make_leaf(authority, "bar.example.com", names, issued, is_server=True, is_client=False)
+    return make_leaf(authority, "bar.example.com", names, issued)
 
 
 async def tls_faults(scene, certificate, key):

@@ -156,7 +156,7 @@ def expire_certificates(api_server: ApiServer, name: str) -> None:
     """Replaces all certificates with ones that were issued eleven years ago."""
     then = datetime.fromtimestamp(time.time(), UTC) - timedelta(days=4000)
     authority, pods = make_authority("ended", then), [f"{name}-{one}" for one in range(3)]
-    leaf = make_leaf(authority, "leaf", pods, then, is_server=True, is_client=True)
+    leaf = make_leaf(authority, "leaf", pods, then)
     for purpose in ("peer-ca", "admin-ca", "peer-tls", "admin-tls", "operator-tls"):
         stem, own = ("ca", authority) if purpose.endswith("ca") else ("tls", leaf)
         files = {"ca.crt": authority.certificate_pem}

@@ -6,7 +6,7 @@ import pytest
 import yaml
 
 from bitebyte_operator.model.cluster import BarCluster, BarClusterSpec
-from bitebyte_operator.resources.owned import OperatorEnvironment, owned_kinds, owned_objects
+from bitebyte_operator.resources.owned import OperatorEnvironment, owned_objects
 
 pytestmark = pytest.mark.part("product")
 
@@ -68,8 +68,14 @@ def a_cluster() -> BarCluster:
     )
 
 
+def owned_kinds() -> set[str]:
+    environment = OperatorEnvironment(operator_namespace="bar")
+    objects = owned_objects(a_cluster(), cluster_id="1", replicas=1, environment=environment)
+    return {"Ingress", *(manifest["kind"] for manifest in objects)}
+
+
 def test_operator_has_exactly_the_verbs_needed_for_every_owned_kind() -> None:
-    for kind, _ in owned_kinds(a_cluster()):
+    for kind in owned_kinds():
         assert rights()[RESOURCE[kind]] == KEEPING | MORE.get(kind, set()), kind
 
 
@@ -108,7 +114,7 @@ def test_operator_cannot_edit_pods_or_create_or_delete_clusters() -> None:
 
 
 def test_operator_has_no_permissions_on_other_resources() -> None:
-    kept = {RESOURCE[kind] for kind, _ in owned_kinds(a_cluster())}
+    kept = {RESOURCE[kind] for kind in owned_kinds()}
     assert set(rights()) - kept == {
         ("bitebyte.io", "barclusters"),
         ("bitebyte.io", "barclusters/status"),

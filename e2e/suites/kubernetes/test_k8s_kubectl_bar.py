@@ -12,7 +12,6 @@ from bitebyte_e2e.k8s.guests import GuestLoad
 from bitebyte_e2e.k8s.namespace_user import NamespaceUser
 from bitebyte_e2e.k8s.session import Kubernetes
 from bitebyte_e2e.k8s.steps import step
-from bitebyte_kubectl.advice import ADVICE
 from bitebyte_kubectl.cluster import parse_cluster_state
 from bitebyte_kubectl.explain import commands_of
 from bitebyte_kubectl.kubectl import Kubectl
@@ -53,7 +52,7 @@ def test_plugin_commands_take_effect_and_lose_no_order(
     do_as_explained()
     guests.check_invariants(pods=3)
 
-    (logs,) = commands_of(ADVICE["NoLeader"], parse_cluster_state(Kubectl(), night_owl.get()))
+    (logs,) = commands_of("logs", parse_cluster_state(Kubectl(), night_owl.get()))
     assert first in owner.type(logs)
     bar(f"report --file {tmp_path}/report.zip")
     with zipfile.ZipFile(tmp_path / "report.zip") as archive:

@@ -38,9 +38,8 @@ from bitebyte_operator.model.cluster import BarCluster
 from bitebyte_operator.model.decision import Event
 from bitebyte_operator.model.object_version import ObjectVersion
 from bitebyte_operator.ownership import find_owner
-from bitebyte_operator.resources.naming import Manifest, Naming
+from bitebyte_operator.resources.naming import OPERATOR_TLS, Manifest, Naming, build_manifest
 from bitebyte_operator.resources.owned import OperatorEnvironment
-from bitebyte_operator.resources.secrets import OPERATOR_TLS
 from bitebyte_operator.status import read_status
 
 API_VERSION: Final = "bitebyte.io/v1alpha1"
@@ -188,7 +187,7 @@ class BackupRunner:
         naming = Naming(cluster)
         pods = await self._kube.list("Pod", cluster.namespace, selector=naming.selector_text)
         ip = next((pod.ip for pod in parsing.read_pods(pods, cluster) if pod.name == member), "")
-        secret = await self._kube.get("Secret", cluster.namespace, f"{cluster.name}-{OPERATOR_TLS}")
+        secret = await self._kube.get("Secret", cluster.namespace, naming.secret(OPERATOR_TLS))
         if not ip or secret is None or not naming.owns(secret):
             return BackupResponse("silent")
         try:
@@ -208,17 +207,10 @@ class BackupRunner:
     ) -> None:
         if status == resource.status:
             return
-        metadata = msgspec.to_builtins(resource.metadata)
-        await self._kube.apply_status(
-            {
-                "apiVersion": API_VERSION,
-                "kind": type(resource).__name__,
-                "metadata": {
-                    key: metadata[key] for key in ("name", "namespace", "uid", "resourceVersion")
-                },
-                "status": msgspec.to_builtins(status),
-            }
-        )
+        whole = msgspec.to_builtins(resource.metadata)
+        metadata = {key: whole[key] for key in ("name", "namespace", "uid", "resourceVersion")}
+        kind, body = type(resource).__name__, msgspec.to_builtins(status)
+        await self._kube.apply_status(build_manifest(kind, metadata, status=body))
 
 
 def _backup_source(manifest: Manifest | None) -> BackupSource | None:
@@ -236,16 +228,11 @@ def _backup_source(manifest: Manifest | None) -> BackupSource | None:
 
 
 def _backup_of(schedule: BarBackupSchedule, name: str) -> Manifest:
-    metadata = schedule.metadata
     owner = {"apiVersion": API_VERSION, "kind": "BarBackupSchedule", "controller": True}
-    return {
-        "apiVersion": API_VERSION,
-        "kind": "BarBackup",
-        "metadata": {
-            "name": name,
-            "namespace": metadata.namespace,
-            "labels": {SCHEDULE: metadata.name},
-            "ownerReferences": [owner | {"name": metadata.name, "uid": metadata.uid}],
-        },
-        "spec": {"cluster": schedule.spec.cluster},
+    metadata = {
+        "name": name,
+        "namespace": schedule.metadata.namespace,
+        "labels": {SCHEDULE: schedule.metadata.name},
+        "ownerReferences": [owner | {"name": schedule.metadata.name, "uid": schedule.metadata.uid}],
     }
+    return build_manifest("BarBackup", metadata, spec={"cluster": schedule.spec.cluster})

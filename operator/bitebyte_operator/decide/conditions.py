@@ -106,7 +106,7 @@ def conditions_after(
     situation: Situation,
     operation: Operation | None,
     refusal: Refusal | None,
-    problems: tuple[Degradation, ...] | None = None,
+    problems: tuple[Degradation, ...],
 ) -> tuple[Condition, ...]:
     """Returns all conditions in a fixed order, given the `operation` in progress."""
     if situation.status.condition(INITIALIZED) is None:
@@ -114,7 +114,6 @@ def conditions_after(
             "Unknown", "NotYetObserved", "Waiting for the first reconciliation."
         )
         return tuple(_to_condition(one, unknown, situation) for one in CONDITION_TYPES)
-    problems = problems_during(situation, operation) if problems is None else problems
     initialized = _initialized(situation, operation)
     available = availability(
         situation, operation, problems, is_initialized=initialized.status == "True"

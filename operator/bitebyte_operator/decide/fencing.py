@@ -3,10 +3,9 @@
 A fence is recorded in the status once it is safe, and copied from there to the nodes' ConfigMap.
 """
 
-from bitebyte_operator.decide import remedies
 from bitebyte_operator.decide.safety_checks import stop_blocker, transfer_leadership
 from bitebyte_operator.decide.situation import Situation
-from bitebyte_operator.decide.verdict import Refusal, Verdict
+from bitebyte_operator.decide.verdict import Refusal, Verdict, invalid_request
 from bitebyte_operator.model.admin_requests import FENCE
 from bitebyte_operator.model.status import Fence
 from bitebyte_operator.model.steps import DeletePod, LatchFences
@@ -38,11 +37,7 @@ def _fence(name: str, situation: Situation) -> Verdict | Refusal:
     voter, pod = situation.healthy_voter(name), situation.pods.get(name)
     if situation.member_named(name) is None:
         names = ", ".join(sorted({member.name for member in situation.members}))
-        message = (
-            f"{FENCE} must list member names ({names}). To cancel the request: "
-            f"{remedies.cancel_request(situation.desired, FENCE)}"
-        )
-        return Refusal(reason="OrderRefused", message=message, request=FENCE)
+        return invalid_request(situation, FENCE, f"{FENCE} must list member names ({names}).")
     if voter is not None and (blocker := stop_blocker(situation, voter)):
         message = f"{name} is not fenced yet: {blocker}"
         return Refusal(reason="OrderRefused", message=message, request=FENCE)

@@ -1,9 +1,8 @@
 """The rules that transfer leadership: on request, and away from a cordoned machine."""
 
-from bitebyte_operator.decide import remedies
 from bitebyte_operator.decide.safety_checks import is_change_in_flight, next_leaders
 from bitebyte_operator.decide.situation import Situation
-from bitebyte_operator.decide.verdict import Refusal, Verdict
+from bitebyte_operator.decide.verdict import Refusal, Verdict, invalid_request
 from bitebyte_operator.model.admin_requests import TRANSFER
 from bitebyte_operator.model.steps import TransferLeader
 
@@ -15,15 +14,17 @@ def transfer_as_requested(situation: Situation) -> Verdict | Refusal | None:
         return None
     name, _, term = request.partition("@")
     if not term.isdecimal():
-        return _refusal(
-            f"{TRANSFER} must be POD@TERM, where TERM is status.leader.term.", situation
+        return invalid_request(
+            situation, TRANSFER, f"{TRANSFER} must be POD@TERM, where TERM is status.leader.term."
         )
     voter = situation.healthy_voter(name)
     if term != str(membership.term) or (voter is not None and situation.is_leader(voter)):
         return None
     if voter is None or not situation.is_fit(voter):
         text = "Leadership can only be transferred to a voter that is healthy and caught up."
-        return _refusal(f"{text} The member named in {TRANSFER} does not qualify.", situation)
+        return invalid_request(
+            situation, TRANSFER, f"{text} The member named in {TRANSFER} does not qualify."
+        )
     return Verdict(step=TransferLeader(membership.leader_id, voter.id, name), keeps_operation=True)
 
 
@@ -43,10 +44,3 @@ def leave_a_cordoned_machine(situation: Situation) -> Verdict | None:
         if other.is_ready and other.is_node_cordoned is False:
             return Verdict(step=TransferLeader(leader.id, voter.id, voter.name))
     return None
-
-
-def _refusal(text: str, situation: Situation) -> Refusal:
-    message = (
-        f"{text} To cancel the request: {remedies.cancel_request(situation.desired, TRANSFER)}"
-    )
-    return Refusal(reason="OrderRefused", message=message, request=TRANSFER)

@@ -14,6 +14,7 @@ from bitebyte_operator.decide.situation import Situation
 from bitebyte_operator.decide.verdict import Plan, Verdict
 from bitebyte_operator.decide.volume_replacement import release
 from bitebyte_operator.model.copies import Copy, choose_copy, describe_risks
+from bitebyte_operator.model.observed import Identity
 from bitebyte_operator.model.status import CopyRecord, Recovery, RecoveryOffer, Survivor
 from bitebyte_operator.model.steps import (
     AdoptClaim,
@@ -23,6 +24,7 @@ from bitebyte_operator.model.steps import (
     Step,
     Wait,
 )
+from bitebyte_operator.timestamps import to_text
 
 LINEAGES_MAX: Final = 16
 """Keeps the list within the CRD's limit. A node lists its own lineage first, then the newest."""
@@ -57,7 +59,7 @@ def recovery_offer(situation: Situation) -> RecoveryOffer | None:
         token=token[:TOKEN_LENGTH],
         survivor=survivor.place,
         message=_offer_message(situation, survivor, newest, archives[:LINEAGES_MAX]),
-        survivors=msgspec.convert(situation.survivors, tuple[Survivor, ...], from_attributes=True),
+        survivors=tuple(map(_survivor_record, situation.survivors)),
         copies=tuple(_copy_record(one, is_chosen=one is newest) for one in copies),
     )
 
@@ -71,7 +73,7 @@ def _volumes(situation: Situation) -> list[Copy]:
             lineage=situation.lineage,
             last_term=one.last_term,
             last_index=one.last_index,
-            last_change=one.applied_at,
+            last_change=_applied_at(one),
         )
         for one in situation.survivors
     ]
@@ -93,6 +95,21 @@ def _offer_message(
     others = sorted(set(situation.recorded_voters) - {one.name for one in situation.survivors})
     loss = f"Anything that {' and '.join(others)} confirmed after that entry would be lost."
     return " ".join([f"{holds}.", loss, *describe_risks(archives, newest)[:RISKS_MAX]])
+
+
+def _applied_at(identity: Identity) -> str:
+    return to_text(identity.applied_at_ms // 1000) if identity.applied_at_ms else ""
+
+
+def _survivor_record(identity: Identity) -> Survivor:
+    return Survivor(
+        name=identity.name,
+        member_id=identity.member_id,
+        last_term=identity.last_term,
+        last_index=identity.last_index,
+        commit_index=identity.commit_index,
+        applied_at=_applied_at(identity),
+    )
 
 
 def _copy_record(copy: Copy, *, is_chosen: bool) -> CopyRecord:

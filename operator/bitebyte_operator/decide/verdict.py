@@ -4,6 +4,7 @@ from collections.abc import Callable
 
 import msgspec
 
+from bitebyte_operator.decide import remedies
 from bitebyte_operator.decide.situation import Situation
 from bitebyte_operator.model.status import ConditionStatus, OperationType
 from bitebyte_operator.model.steps import Step
@@ -35,6 +36,12 @@ class Refusal(msgspec.Struct, frozen=True, kw_only=True):
     message: str
     request: str = ""
     """The annotation or field of an administrator's request."""
+
+
+def invalid_request(situation: Situation, annotation: str, problem: str) -> Refusal:
+    cancel = remedies.cancel_request(situation.desired, annotation)
+    message = f"{problem} To cancel the request: {cancel}"
+    return Refusal(reason="OrderRefused", message=message, request=annotation)
 
 
 class ConditionState(msgspec.Struct, frozen=True):

@@ -12,7 +12,7 @@ from bitebyte_operator.decide.safety_checks import (
     transfer_leadership,
 )
 from bitebyte_operator.decide.situation import Situation
-from bitebyte_operator.decide.verdict import Plan, Refusal, Verdict
+from bitebyte_operator.decide.verdict import Plan, Refusal, Verdict, invalid_request
 from bitebyte_operator.model.admin_requests import REPLACE
 from bitebyte_operator.model.observed import UNKNOWN_MEMBER, Claim, Member, Pod
 from bitebyte_operator.model.steps import DeletePod, ReleaseClaim, Step, Wait
@@ -57,13 +57,10 @@ def _delete_pod(pod: Pod, situation: Situation) -> Verdict | Refusal:
 
 def replace_as_requested(situation: Situation) -> Verdict | Refusal | None:
     """Starts a requested replacement. If the id is no longer a member's, the request is done."""
-    cluster, member_id = situation.desired, situation.desired.requests.replace
+    member_id = situation.desired.requests.replace
     if member_id and not member_id.isdecimal():
-        message = (
-            f"{REPLACE} must be a memberID from status.members, not a name. To cancel the "
-            f"request: {remedies.cancel_request(cluster, REPLACE)}"
-        )
-        return Refusal(reason="OrderRefused", message=message, request=REPLACE)
+        problem = f"{REPLACE} must be a memberID from status.members, not a name."
+        return invalid_request(situation, REPLACE, problem)
     member = next((one for one in situation.members if one.id == member_id), None)
     claim = situation.claim_of(member.name) if member is not None else None
     if member is None or claim is None or claim.is_released:

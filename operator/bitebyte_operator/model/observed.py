@@ -8,7 +8,6 @@ import msgspec
 from bitebyte_operator.model.copies import Copy
 from bitebyte_operator.model.object_version import ObjectVersion
 from bitebyte_operator.model.releases import ReleaseCheck
-from bitebyte_operator.timestamps import to_text
 
 UNKNOWN_MEMBER: Final = "unknown"
 """The retired-member annotation of a PVC or volume whose member id is unknown."""
@@ -227,11 +226,6 @@ class Identity(msgspec.Struct, frozen=True, kw_only=True):
     requested only without a leader."""
     known_members: tuple[Member, ...] = ()
     """The node's unconfirmed view, which is requested only if the status has no members."""
-
-    @property
-    def applied_at(self) -> str:
-        """The time of the last applied command, formatted for messages."""
-        return to_text(self.applied_at_ms // 1000) if self.applied_at_ms else ""
 
     @property
     def has_data(self) -> bool:

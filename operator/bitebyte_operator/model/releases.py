@@ -1,8 +1,12 @@
 """What the operator knows about the images in a spec, before it lets any member run them."""
 
+from typing import Annotated
+
 import msgspec
 
 from bitebyte_operator.model.object_version import ObjectVersion
+
+_Level = Annotated[int, msgspec.Meta(ge=0, lt=2**31)]
 
 
 class Images(msgspec.Struct, frozen=True, kw_only=True):
@@ -13,14 +17,14 @@ class Images(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class Release(msgspec.Struct, frozen=True, kw_only=True, rename="camel"):
-    """The release in a node image, as the program in it reported."""
+    """The release in a node image, as the program in it reported, within the CRD's bounds."""
 
     images: Images
-    version: str
-    level: int
+    version: Annotated[str, msgspec.Meta(max_length=64)]
+    level: _Level
     """The highest command level that it supports. Every release has raised both the level and the
     database schema, so it cannot open a database that a release with a higher level has opened."""
-    level_floor: int
+    level_floor: _Level
     """The lowest level of a cluster that it can join in a rolling update, or 0 for any."""
 
 

@@ -4,7 +4,7 @@ from typing import Final
 
 from bitebyte_operator.model.cluster import BarCluster
 from bitebyte_operator.resources.managed_settings import build_managed_settings
-from bitebyte_operator.resources.naming import Manifest, Naming
+from bitebyte_operator.resources.naming import Manifest, Naming, build_manifest
 
 DSN_FILE: Final = "database-dsn"
 DSN: Final = "postgresql://bitebyte@/bitebyte?host=/run/postgresql"
@@ -26,9 +26,4 @@ def build_config_map(naming: Naming, cluster: BarCluster) -> Manifest:
         files[SETTINGS_FILE] = build_managed_settings(cluster.spec)
     if cluster.fenced_pods:
         files[FENCED_FILE] = "\n".join(cluster.fenced_pods)
-    return {
-        "apiVersion": "v1",
-        "kind": "ConfigMap",
-        "metadata": naming.metadata(naming.config, "config"),
-        "data": files,
-    }
+    return build_manifest("ConfigMap", naming.metadata(naming.config, "config"), data=files)

@@ -1,6 +1,6 @@
 """The PodDisruptionBudget, which limits concurrent evictions."""
 
-from bitebyte_operator.resources.naming import Manifest, Naming
+from bitebyte_operator.resources.naming import Manifest, Naming, build_manifest
 
 
 def build_pod_disruption_budget(naming: Naming, voters: int = 1) -> Manifest:
@@ -11,13 +11,9 @@ def build_pod_disruption_budget(naming: Naming, voters: int = 1) -> Manifest:
     `IfHealthyBudget` evicts it only while enough pods are healthy, so a drain stops when quorum is
     at risk.
     """
-    return {
-        "apiVersion": "policy/v1",
-        "kind": "PodDisruptionBudget",
-        "metadata": naming.metadata(naming.name, "node"),
-        "spec": {
-            "maxUnavailable": max(1, (voters - 1) // 2),
-            "unhealthyPodEvictionPolicy": "IfHealthyBudget",
-            "selector": {"matchLabels": naming.selector},
-        },
+    spec = {
+        "maxUnavailable": max(1, (voters - 1) // 2),
+        "unhealthyPodEvictionPolicy": "IfHealthyBudget",
+        "selector": {"matchLabels": naming.selector},
     }
+    return build_manifest("PodDisruptionBudget", naming.metadata(naming.name, "node"), spec=spec)

@@ -3,7 +3,7 @@
 from typing import Final
 
 from bitebyte_operator.model.cluster import IngressSpec
-from bitebyte_operator.resources.naming import Manifest, Naming
+from bitebyte_operator.resources.naming import Manifest, Naming, build_manifest
 
 BODY_MIB_MAX: Final = 11
 """Just above the node's largest upload, a 10 MiB picture, so that a slightly larger file reaches
@@ -43,9 +43,4 @@ def build_ingress(naming: Naming, ingress: IngressSpec) -> Manifest:
         spec["ingressClassName"] = ingress.class_name
     if ingress.tls_secret_name is not None:
         spec["tls"] = [{"hosts": [ingress.host], "secretName": ingress.tls_secret_name}]
-    return {
-        "apiVersion": "networking.k8s.io/v1",
-        "kind": "Ingress",
-        "metadata": metadata,
-        "spec": spec,
-    }
+    return build_manifest("Ingress", metadata, spec=spec)

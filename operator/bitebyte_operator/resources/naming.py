@@ -1,4 +1,4 @@
-"""The names, labels and ports that several Kubernetes objects must agree on."""
+"""The kinds, names, labels and ports that several Kubernetes objects must agree on."""
 
 from typing import Any, Final
 
@@ -31,6 +31,13 @@ APPLIED: Final = "bitebyte.io/applied"
 """The annotation with the last applied manifest's digest. It reveals that a field was dropped from
 the manifest, which would otherwise look like a field set by another writer."""
 
+PEER_CA: Final = "peer-ca"
+PEER_TLS: Final = "peer-tls"
+ADMIN_CA: Final = "admin-ca"
+ADMIN_TLS: Final = "admin-tls"
+OPERATOR_TLS: Final = "operator-tls"
+"""The purposes of the TLS Secrets. No pod mounts a CA's."""
+
 HELM_RELEASE: Final = "meta.helm.sh/release-name"
 
 ZONE: Final = "topology.kubernetes.io/zone"
@@ -38,6 +45,46 @@ ZONE: Final = "topology.kubernetes.io/zone"
 
 MEMBERS_MAX: Final = 7
 """The CRD's maximum replica count. Certificates include that many pod names from the start."""
+
+KINDS: Final[dict[str, tuple[str, str, str]]] = {
+    "BarBackup": ("bitebyte.io", "v1alpha1", "barbackups"),
+    "BarBackupSchedule": ("bitebyte.io", "v1alpha1", "barbackupschedules"),
+    "BarCluster": ("bitebyte.io", "v1alpha1", "barclusters"),
+    "ConfigMap": ("", "v1", "configmaps"),
+    "EndpointSlice": ("discovery.k8s.io", "v1", "endpointslices"),
+    "Event": ("events.k8s.io", "v1", "events"),
+    "HTTPRoute": ("gateway.networking.k8s.io", "v1", "httproutes"),
+    "Ingress": ("networking.k8s.io", "v1", "ingresses"),
+    "IngressClass": ("networking.k8s.io", "v1", "ingressclasses"),
+    "Lease": ("coordination.k8s.io", "v1", "leases"),
+    "Namespace": ("", "v1", "namespaces"),
+    "NetworkPolicy": ("networking.k8s.io", "v1", "networkpolicies"),
+    "Node": ("", "v1", "nodes"),
+    "PersistentVolume": ("", "v1", "persistentvolumes"),
+    "PersistentVolumeClaim": ("", "v1", "persistentvolumeclaims"),
+    "Pod": ("", "v1", "pods"),
+    "PodDisruptionBudget": ("policy", "v1", "poddisruptionbudgets"),
+    "PriorityClass": ("scheduling.k8s.io", "v1", "priorityclasses"),
+    "Role": ("rbac.authorization.k8s.io", "v1", "roles"),
+    "RoleBinding": ("rbac.authorization.k8s.io", "v1", "rolebindings"),
+    "Secret": ("", "v1", "secrets"),
+    "Service": ("", "v1", "services"),
+    "ServiceAccount": ("", "v1", "serviceaccounts"),
+    "StatefulSet": ("apps", "v1", "statefulsets"),
+    "StorageClass": ("storage.k8s.io", "v1", "storageclasses"),
+}
+"""The group, version and plural of every kind that the operator uses. This avoids the client's
+discovery, which would fetch them at every start and cache them in a file."""
+
+CLUSTER_SCOPED_KINDS: Final = frozenset(
+    {"IngressClass", "Namespace", "Node", "PersistentVolume", "PriorityClass", "StorageClass"}
+)
+
+
+def build_manifest(kind: str, metadata: Manifest, **body: object) -> Manifest:
+    group, version, _ = KINDS[kind]
+    api_version = f"{group}/{version}" if group else version
+    return {"apiVersion": api_version, "kind": kind, "metadata": metadata, **body}
 
 
 class Naming:
@@ -47,39 +94,28 @@ class Naming:
         self.name: Final = cluster.name
         self.namespace: Final = cluster.namespace
         self._owner_uid = cluster.uid
+        self.peers: Final = f"{self.name}-peers"
+        """The headless Service that gives every pod a DNS name."""
+        self.leader: Final = f"{self.name}-leader"
+        """The leader's Service and its EndpointSlice."""
+        self.read: Final = f"{self.name}-read"
+        """The Service that selects all ready pods."""
+        self.config: Final = f"{self.name}-config"
 
-    @property
-    def peers(self) -> str:
-        """The name of the headless Service that gives every pod a DNS name."""
-        return f"{self.name}-peers"
-
-    @property
-    def leader(self) -> str:
-        """The name of the leader's Service and its EndpointSlice."""
-        return f"{self.name}-leader"
-
-    @property
-    def read(self) -> str:
-        """The name of the Service that selects all ready pods."""
-        return f"{self.name}-read"
-
-    @property
-    def config(self) -> str:
-        return f"{self.name}-config"
+    def secret(self, purpose: str) -> str:
+        return f"{self.name}-{purpose}"
 
     def pod_dns(self, pod_name: str) -> str:
         """Returns the DNS name by which peers and the operator address the pod."""
         return f"{pod_name}.{self.peers}.{self.namespace}.svc"
 
-    @property
-    def any_pod_dns(self) -> str:
-        """The wildcard DNS name that covers all pods, for certificates."""
-        return self.pod_dns("*")
-
-    @property
-    def pod_names(self) -> tuple[str, ...]:
-        """The names of all possible pods, up to the maximum replica count."""
-        return tuple(f"{self.name}-{ordinal}" for ordinal in range(MEMBERS_MAX))
+    def certificate_names(self, purpose: str) -> tuple[str, ...]:
+        """Returns the DNS names of a leaf certificate, for all possible pods. Peers match a
+        member's name, which is its pod's, exactly. The operator verifies the pod's DNS name."""
+        pods = [f"{self.name}-{ordinal}" for ordinal in range(MEMBERS_MAX)]
+        if purpose == PEER_TLS:
+            return (*pods, self.pod_dns("*"))
+        return tuple(map(self.pod_dns, ("*", *pods))) if purpose == ADMIN_TLS else ()
 
     @property
     def selector(self) -> dict[str, str]:

@@ -12,6 +12,7 @@ from bitebyte_operator.resources.naming import (
     PEER_PORT,
     Manifest,
     Naming,
+    build_manifest,
 )
 
 DNS_PORT: Final = 53
@@ -67,31 +68,27 @@ def build_network_policy(
     http: Manifest = {"ports": [_tcp(HTTP_PORT)]}
     if policy.http_from:
         http["from"] = [{"namespaceSelector": {"matchLabels": dict(policy.http_from)}}]
-    return {
-        "apiVersion": "networking.k8s.io/v1",
-        "kind": "NetworkPolicy",
-        "metadata": naming.metadata(naming.name, "node"),
-        "spec": {
-            "podSelector": {"matchLabels": naming.selector},
-            "policyTypes": ["Ingress", "Egress"],
-            "ingress": [
-                {"from": [own_pods], "ports": [_tcp(PEER_PORT)]},
-                {"from": [operator], "ports": [_tcp(ADMIN_PORT)]},
-                *metrics,
-                http,
-                *policy.ingress,
-            ],
-            "egress": [
-                {"to": [own_pods], "ports": [_tcp(PEER_PORT)]},
-                *({"ports": [{"protocol": "UDP", "port": port}, _tcp(port)]} for port in dns_ports),
-                # The API server is not a pod and its address is unknown, so match by port only.
-                {"ports": [_tcp(port) for port in api_server_ports]},
-                *({"ports": [_tcp(_port_of(url))]} for url in external_urls),
-                *({"ports": [_tcp(port)]} for port in ports),
-                *policy.egress,
-            ],
-        },
+    spec = {
+        "podSelector": {"matchLabels": naming.selector},
+        "policyTypes": ["Ingress", "Egress"],
+        "ingress": [
+            {"from": [own_pods], "ports": [_tcp(PEER_PORT)]},
+            {"from": [operator], "ports": [_tcp(ADMIN_PORT)]},
+            *metrics,
+            http,
+            *policy.ingress,
+        ],
+        "egress": [
+            {"to": [own_pods], "ports": [_tcp(PEER_PORT)]},
+            *({"ports": [{"protocol": "UDP", "port": port}, _tcp(port)]} for port in dns_ports),
+            # The API server is not a pod and its address is unknown, so match by port only.
+            {"ports": [_tcp(port) for port in api_server_ports]},
+            *({"ports": [_tcp(_port_of(url))]} for url in external_urls),
+            *({"ports": [_tcp(port)]} for port in ports),
+            *policy.egress,
+        ],
     }
+    return build_manifest("NetworkPolicy", naming.metadata(naming.name, "node"), spec=spec)
 
 
 def admitted_operator_namespace(policy: Manifest) -> str | None:

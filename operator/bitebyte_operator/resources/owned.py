@@ -1,26 +1,22 @@
 """Lists the objects that a BarCluster owns, except for the randomly generated TLS Secrets."""
 
-from typing import Final
-
 import msgspec
 
 from bitebyte_operator.model.cluster import BarCluster
 from bitebyte_operator.resources.config_map import build_config_map
 from bitebyte_operator.resources.disruption_budget import build_pod_disruption_budget
-from bitebyte_operator.resources.endpoint_slice import build_leader_endpoint_slice
 from bitebyte_operator.resources.ingress import build_ingress
 from bitebyte_operator.resources.metadata import with_metadata
 from bitebyte_operator.resources.naming import HELM_RELEASE, OPERATOR_APP, Manifest, Naming
 from bitebyte_operator.resources.network_policy import build_network_policy
 from bitebyte_operator.resources.rbac import build_role, build_role_binding, build_service_account
 from bitebyte_operator.resources.services import (
+    build_leader_endpoint_slice,
     build_leader_service,
     build_peers_service,
     build_read_service,
 )
 from bitebyte_operator.resources.stateful_set import build_stateful_set
-
-STATEFUL_SET: Final = "StatefulSet"
 
 
 class OperatorEnvironment(msgspec.Struct, frozen=True, kw_only=True):
@@ -108,22 +104,3 @@ def _owner_sentence(existing: Manifest) -> str:
     if application := metadata.get("labels", {}).get("app.kubernetes.io/name"):
         owners.append(f"the application {application}")
     return f" It belongs to {owners[0]}." if owners else ""
-
-
-def owned_kinds(cluster: BarCluster) -> tuple[tuple[str, str], ...]:
-    """Returns the kind and name of every possible owned object, including optional ones."""
-    naming = Naming(cluster)
-    return (
-        ("ServiceAccount", naming.name),
-        ("Role", naming.name),
-        ("RoleBinding", naming.name),
-        ("ConfigMap", naming.config),
-        ("Service", naming.peers),
-        ("Service", naming.leader),
-        ("EndpointSlice", naming.leader),
-        ("Service", naming.read),
-        ("NetworkPolicy", naming.name),
-        ("PodDisruptionBudget", naming.name),
-        (STATEFUL_SET, naming.name),
-        ("Ingress", naming.name),
-    )

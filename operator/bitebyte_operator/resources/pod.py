@@ -15,13 +15,14 @@ from bitebyte_operator.resources.config_map import DSN_FILE, HBA_FILE, SETTINGS_
 from bitebyte_operator.resources.managed_settings import mail_credentials_dir
 from bitebyte_operator.resources.naming import (
     ADMIN_PORT,
+    ADMIN_TLS,
     HTTP_PORT,
     METRICS_PORT,
     PEER_PORT,
+    PEER_TLS,
     Manifest,
     Naming,
 )
-from bitebyte_operator.resources.secrets import ADMIN_TLS, PEER_TLS
 
 USER_ID: Final = 10001
 """Both containers and the volume use this id. PostgreSQL authenticates the node by it."""
@@ -89,8 +90,12 @@ def build_pod_spec(
         "topologySpreadConstraints": _spread(naming, cluster),
         "initContainers": [_postgres(cluster)],
         "containers": [_node(naming, cluster, cluster_id, is_ipv6)],
-        "volumes": _volumes(naming),
+        "volumes": [
+            {"name": "run", "emptyDir": {"medium": "Memory", "sizeLimit": "16Mi"}},
+            {"name": "tmp", "emptyDir": {"sizeLimit": "256Mi"}},
+        ],
     }
+    _mount_own_files(pod, naming)
     _add_optional_features(pod, cluster)
     _add_environment(pod, spec.env)
     if spec.open_shift:
@@ -115,15 +120,20 @@ def _add_optional_features(pod: Manifest, cluster: BarCluster) -> None:
     if spec.bootstrap.recovery is not None:
         _add_restore(pod, spec.bootstrap.recovery)
     if spec.sealing_secret_name is not None:
-        _add_encryption_keys(pod, spec.sealing_secret_name)
-    if cluster.has_generated_key:
-        _add_generated_key(pod, cluster.key_secret_name)
-    if spec.mail is not None and spec.mail.secret_name is not None:
-        _mount_secret(
-            pod, "mail", spec.mail.secret_name, mail_credentials_dir(spec.mail.secret_name)
+        _set_variables(
+            pod, BITEBYTE_SEALING_KEYS_FILE=f"{ENCRYPTION_KEYS_DIR}/{ENCRYPTION_KEYS_FILE}"
         )
+        _mount_secret(pod, "sealing", spec.sealing_secret_name, ENCRYPTION_KEYS_DIR)
+    if cluster.has_generated_key:  # It stays next to the user's keys, for what it has encrypted.
+        _set_variables(
+            pod, BITEBYTE_GENERATED_KEYS_FILE=f"{GENERATED_KEY_DIR}/{ENCRYPTION_KEYS_FILE}"
+        )
+        _mount_secret(pod, "generated-key", cluster.key_secret_name, GENERATED_KEY_DIR)
+    if spec.mail is not None and (secret_name := spec.mail.secret_name) is not None:
+        _mount_secret(pod, "mail", secret_name, mail_credentials_dir(secret_name))
     if spec.administrator_secret_name is not None:
-        _add_setup(pod, spec.administrator_secret_name)
+        _set_variables(pod, BITEBYTE_SETUP_DIR=SETUP_DIR)
+        _mount_secret(pod, "setup", spec.administrator_secret_name, SETUP_DIR)
     if spec.ca_bundle is not None:
         _add_ca_bundle(pod, spec.ca_bundle)
     if spec.oidc is not None:
@@ -179,10 +189,6 @@ def _node(naming: Naming, cluster: BarCluster, cluster_id: str, is_ipv6: bool) -
             {"name": "tmp", "mountPath": "/tmp"},
             # Mounted to measure free space. The node can already read this data through PostgreSQL.
             {"name": "data", "mountPath": DATA_DIR, "readOnly": True},
-            {"name": "config", "mountPath": CONFIG_DIR, "readOnly": True},
-            {"name": PEER_TLS, "mountPath": PEER_TLS_DIR, "readOnly": True},
-            {"name": ADMIN_TLS, "mountPath": ADMIN_TLS_DIR, "readOnly": True},
-            {"name": "token", "mountPath": TOKEN_DIR, "readOnly": True},
         ],
     }
 
@@ -237,117 +243,79 @@ def _environment(
     ]
 
 
+def _set_variables(pod: Manifest, **values: str | None) -> None:
+    """Appends the node's variables, in place of earlier ones with their names. None sets none."""
+    node = pod["containers"][0]
+    node["env"] = [one for one in node["env"] if one["name"] not in values]
+    node["env"] += [
+        {"name": name, "value": value} for name, value in values.items() if value is not None
+    ]
+
+
+def _mount(pod: Manifest, volume: str, path: str, source: Manifest) -> None:
+    mount = {"name": volume, "mountPath": path, "readOnly": True}
+    pod["containers"][0]["volumeMounts"].append(mount)
+    pod["volumes"].append({"name": volume, **source})
+
+
+def _mount_secret(pod: Manifest, volume: str, name: str, path: str, **options: object) -> None:
+    """Mounts a directory, which the kubelet updates without a restart. The Secret is optional,
+    because orders must not stop over a missing one, and some may be deleted after use."""
+    secret = {"secretName": name, "defaultMode": READ_BY_GROUP, **options, "optional": True}
+    _mount(pod, volume, path, {"secret": secret})
+
+
 def _add_backup(pod: Manifest, backup: BackupSpec, restore: RecoverySpec | None) -> None:
     """Adds the backup settings. Clusters without backups keep their template and do not restart."""
-    node = pod["containers"][0]
-    values = {
-        "BITEBYTE_BACKUP_STORE": backup.store,
-        "BITEBYTE_BACKUP_PASSWORD_FILE": f"{BACKUP_DIR}/{BACKUP_PASSWORD}",
-        "BITEBYTE_BACKUP_HOUR": str(backup.hour),
-        "BITEBYTE_BACKUP_DAYS": str(backup.days),
+    # For a missing Secret, `envFrom` fails at once; a volume fails only after minutes.
+    pod["containers"][0]["envFrom"] = [{"secretRef": {"name": backup.secret_name}}]
+    _set_variables(
+        pod,
+        BITEBYTE_BACKUP_STORE=backup.store,
+        BITEBYTE_BACKUP_PASSWORD_FILE=f"{BACKUP_DIR}/{BACKUP_PASSWORD}",
+        BITEBYTE_BACKUP_HOUR=str(backup.hour),
+        BITEBYTE_BACKUP_DAYS=str(backup.days),
         # `envFrom` imports every key, so mask the password, which is read from its file.
-        BACKUP_PASSWORD: "",
-    }
-    if restore is not None:
-        values |= _restore_target(restore)
-    if backup.endpoint is not None:
-        values["AWS_ENDPOINT_URL"] = backup.endpoint
-        values["AWS_ALLOW_HTTP"] = str(backup.endpoint.startswith("http://")).lower()
-    node["envFrom"] = [{"secretRef": {"name": backup.secret_name}}]
-    node["env"] += [{"name": name, "value": value} for name, value in values.items()]
-    node["volumeMounts"].append({"name": "backup", "mountPath": BACKUP_DIR, "readOnly": True})
-    pod["volumes"].append(
-        {
-            "name": "backup",
-            "secret": {
-                "secretName": backup.secret_name,
-                "defaultMode": READ_BY_GROUP,
-                "items": [{"key": BACKUP_PASSWORD, "path": BACKUP_PASSWORD}],
-                # For a missing Secret, `envFrom` fails at once; a volume fails only after minutes.
-                "optional": True,
-            },
-        }
+        **{BACKUP_PASSWORD: ""},
     )
+    if restore is not None:
+        _set_restore_target(pod, restore)
+    if backup.endpoint is not None:
+        allows_http = str(backup.endpoint.startswith("http://")).lower()
+        _set_variables(pod, AWS_ENDPOINT_URL=backup.endpoint, AWS_ALLOW_HTTP=allows_http)
+    items = [{"key": BACKUP_PASSWORD, "path": BACKUP_PASSWORD}]
+    _mount_secret(pod, "backup", backup.secret_name, BACKUP_DIR, items=items)
 
 
-def _restore_target(restore: RecoverySpec) -> dict[str, str]:
-    values = {
-        "BITEBYTE_RESTORE_BACKUP": restore.backup,
-        "BITEBYTE_RESTORE_UNTIL": restore.until,
-        "BITEBYTE_RESTORE_LINEAGE": restore.lineage,
-        "BITEBYTE_RESTORE_ALLOW_PARTIAL": "true" if restore.allow_partial else None,
-    }
-    return {name: value for name, value in values.items() if value}
+def _set_restore_target(pod: Manifest, restore: RecoverySpec) -> None:
+    _set_variables(
+        pod,
+        BITEBYTE_RESTORE_BACKUP=restore.backup or None,
+        BITEBYTE_RESTORE_UNTIL=restore.until or None,
+        BITEBYTE_RESTORE_LINEAGE=restore.lineage or None,
+        BITEBYTE_RESTORE_ALLOW_PARTIAL="true" if restore.allow_partial else None,
+    )
 
 
 def _add_restore(pod: Manifest, recovery: RecoverySpec) -> None:
     """Adds the restore settings. The Secret is mounted as files, because the environment variables
     hold the credentials for the cluster's own backups."""
-    node = pod["containers"][0]
-    values = {
-        "BITEBYTE_RESTORE_STORE": recovery.store,
-        "BITEBYTE_RESTORE_SECRET_DIR": RESTORE_DIR,
-        "BITEBYTE_RESTORE_ENDPOINT": recovery.endpoint,
-        **_restore_target(recovery),
-    }
-    node["env"] = [one for one in node["env"] if one["name"] not in values]
-    node["env"] += [{"name": name, "value": value} for name, value in values.items() if value]
-    node["volumeMounts"].append({"name": "restore", "mountPath": RESTORE_DIR, "readOnly": True})
+    _set_variables(
+        pod,
+        BITEBYTE_RESTORE_STORE=recovery.store,
+        BITEBYTE_RESTORE_SECRET_DIR=RESTORE_DIR,
+        BITEBYTE_RESTORE_ENDPOINT=recovery.endpoint or None,
+    )
+    _set_restore_target(pod, recovery)
+    _mount_secret(pod, "restore", recovery.secret_name, RESTORE_DIR)
     # This makes the reason for a failed restore visible in `kubectl describe pod`.
-    node["terminationMessagePolicy"] = "FallbackToLogsOnError"
-    # Optional, so that members still start after the Secret has been deleted.
-    secret = {"secretName": recovery.secret_name, "defaultMode": READ_BY_GROUP, "optional": True}
-    pod["volumes"].append({"name": "restore", "secret": secret})
-
-
-def _add_encryption_keys(pod: Manifest, secret_name: str) -> None:
-    """Mounts the encryption keys as a directory, which the kubelet updates without a restart."""
-    node = pod["containers"][0]
-    node["env"].append(
-        {
-            "name": "BITEBYTE_SEALING_KEYS_FILE",
-            "value": f"{ENCRYPTION_KEYS_DIR}/{ENCRYPTION_KEYS_FILE}",
-        }
-    )
-    node["volumeMounts"].append(
-        {"name": "sealing", "mountPath": ENCRYPTION_KEYS_DIR, "readOnly": True}
-    )
-    # Optional: a missing key makes encrypted data unreadable, but must not stop orders.
-    secret = {"secretName": secret_name, "defaultMode": READ_BY_GROUP, "optional": True}
-    pod["volumes"].append({"name": "sealing", "secret": secret})
-
-
-def _add_generated_key(pod: Manifest, secret_name: str) -> None:
-    """Mounts the generated key. It stays next to the user's keys, for what it has encrypted."""
-    file = f"{GENERATED_KEY_DIR}/{ENCRYPTION_KEYS_FILE}"
-    pod["containers"][0]["env"].append({"name": "BITEBYTE_GENERATED_KEYS_FILE", "value": file})
-    _mount_secret(pod, "generated-key", secret_name, GENERATED_KEY_DIR)
-
-
-def _mount_secret(pod: Manifest, volume: str, secret_name: str, path: str) -> None:
-    """The Secret is optional, because orders must not stop over it. The status reports it."""
-    mount = {"name": volume, "mountPath": path, "readOnly": True}
-    pod["containers"][0]["volumeMounts"].append(mount)
-    secret = {"secretName": secret_name, "defaultMode": READ_BY_GROUP, "optional": True}
-    pod["volumes"].append({"name": volume, "secret": secret})
-
-
-def _add_setup(pod: Manifest, secret_name: str) -> None:
-    """Mounts the Secret from which the leader creates the administrator's account."""
-    node = pod["containers"][0]
-    node["env"].append({"name": "BITEBYTE_SETUP_DIR", "value": SETUP_DIR})
-    node["volumeMounts"].append({"name": "setup", "mountPath": SETUP_DIR, "readOnly": True})
-    # Optional: it is used once, and may be deleted afterwards.
-    secret = {"secretName": secret_name, "defaultMode": READ_BY_GROUP, "optional": True}
-    pod["volumes"].append({"name": "setup", "secret": secret})
+    pod["containers"][0]["terminationMessagePolicy"] = "FallbackToLogsOnError"
 
 
 def _add_ca_bundle(pod: Manifest, bundle: CaBundleSpec) -> None:
     """Mounts only the CA bundle's key, because a TLS Secret also holds a private key."""
-    node = pod["containers"][0]
-    node["env"].append({"name": "BITEBYTE_CA_BUNDLE_FILE", "value": f"{CA_BUNDLE_DIR}/ca.crt"})
-    node["volumeMounts"].append({"name": "ca-bundle", "mountPath": CA_BUNDLE_DIR, "readOnly": True})
-    node["terminationMessagePolicy"] = "FallbackToLogsOnError"
+    _set_variables(pod, BITEBYTE_CA_BUNDLE_FILE=f"{CA_BUNDLE_DIR}/ca.crt")
+    pod["containers"][0]["terminationMessagePolicy"] = "FallbackToLogsOnError"
     source = {
         "name": bundle.secret_name or bundle.config_map_name,
         "items": [{"key": bundle.key, "path": "ca.crt"}],
@@ -355,13 +323,12 @@ def _add_ca_bundle(pod: Manifest, bundle: CaBundleSpec) -> None:
         "optional": True,
     }
     sources = [{"secret" if bundle.secret_name else "configMap": source}]
-    pod["volumes"].append({"name": "ca-bundle", "projected": {"sources": sources}})
+    _mount(pod, "ca-bundle", CA_BUNDLE_DIR, {"projected": {"sources": sources}})
 
 
 def _add_oidc(pod: Manifest, oidc: OidcSpec, site_url: str | None) -> None:
-    """Adds the provider's settings. The node reads the client secret at each sign-in, from a
-    directory that the kubelet updates, so a rotation restarts nothing."""
-    node = pod["containers"][0]
+    """Adds the provider's settings. The node reads the client secret at each sign-in, so a
+    rotation restarts nothing."""
     values = {
         "BITEBYTE_PUBLIC_URL": site_url,
         "BITEBYTE_OIDC_ISSUER": oidc.issuer,
@@ -370,11 +337,9 @@ def _add_oidc(pod: Manifest, oidc: OidcSpec, site_url: str | None) -> None:
         "BITEBYTE_OIDC_NAME": oidc.display_name,
     }
     # The kubelet expands $(NAME) in a value, and reads $$ as one dollar sign.
-    node["env"] += [
-        {"name": name, "value": value.replace("$", "$$")} for name, value in values.items() if value
-    ]
-    _mount_secret(pod, "oidc", oidc.secret_name, OIDC_DIR)
-    pod["volumes"][-1]["secret"]["items"] = [{"key": oidc.key, "path": OIDC_SECRET_FILE}]
+    _set_variables(pod, **{name: text.replace("$", "$$") for name, text in values.items() if text})
+    items = [{"key": oidc.key, "path": OIDC_SECRET_FILE}]
+    _mount_secret(pod, "oidc", oidc.secret_name, OIDC_DIR, items=items)
 
 
 def _add_environment(pod: Manifest, extra: tuple[Manifest, ...]) -> None:
@@ -403,47 +368,19 @@ def _remove_fixed_ids(pod: Manifest) -> None:
     )
 
 
-def _volumes(naming: Naming) -> list[Manifest]:
-    return [
-        {"name": "run", "emptyDir": {"medium": "Memory", "sizeLimit": "16Mi"}},
-        {"name": "tmp", "emptyDir": {"sizeLimit": "256Mi"}},
-        {"name": "config", "configMap": {"name": naming.config}},
-        *(
-            {
-                "name": purpose,
-                "secret": {
-                    "secretName": f"{naming.name}-{purpose}",
-                    "defaultMode": READ_BY_GROUP,
-                },
-            }
-            for purpose in (PEER_TLS, ADMIN_TLS)
-        ),
-        {
-            "name": "token",
-            "projected": {
-                "defaultMode": READ_BY_GROUP,
-                "sources": [
-                    {
-                        "serviceAccountToken": {
-                            "path": "token",
-                            "expirationSeconds": TOKEN_S_MAX,
-                        }
-                    },
-                    {
-                        "configMap": {
-                            "name": "kube-root-ca.crt",
-                            "items": [{"key": "ca.crt", "path": "ca.crt"}],
-                        }
-                    },
-                    {
-                        "downwardAPI": {
-                            "items": [{"path": "namespace", **_field("metadata.namespace")}]
-                        }
-                    },
-                ],
-            },
-        },
+def _mount_own_files(pod: Manifest, naming: Naming) -> None:
+    """Mounts the configuration, the certificates and the token, without which no pod starts."""
+    _mount(pod, "config", CONFIG_DIR, {"configMap": {"name": naming.config}})
+    for purpose, path in ((PEER_TLS, PEER_TLS_DIR), (ADMIN_TLS, ADMIN_TLS_DIR)):
+        secret = {"secretName": naming.secret(purpose), "defaultMode": READ_BY_GROUP}
+        _mount(pod, purpose, path, {"secret": secret})
+    sources = [
+        {"serviceAccountToken": {"path": "token", "expirationSeconds": TOKEN_S_MAX}},
+        {"configMap": {"name": "kube-root-ca.crt", "items": [{"key": "ca.crt", "path": "ca.crt"}]}},
+        {"downwardAPI": {"items": [{"path": "namespace", **_field("metadata.namespace")}]}},
     ]
+    token = {"defaultMode": READ_BY_GROUP, "sources": sources}
+    _mount(pod, "token", TOKEN_DIR, {"projected": token})
 
 
 def with_strict_spread(cluster: BarCluster) -> BarCluster:

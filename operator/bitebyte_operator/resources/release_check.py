@@ -8,7 +8,7 @@ from typing import Final
 from bitebyte_operator.model.cluster import BarCluster
 from bitebyte_operator.model.quantities import to_thousandths
 from bitebyte_operator.resources.metadata import digest_of
-from bitebyte_operator.resources.naming import APP, FIELD_MANAGER, Manifest, Naming
+from bitebyte_operator.resources.naming import APP, FIELD_MANAGER, Manifest, Naming, build_manifest
 from bitebyte_operator.resources.pod import NODE_RESOURCES, build_pod_spec
 
 CHECK_APP: Final = f"{APP}-release-check"
@@ -54,20 +54,16 @@ def build_release_check(cluster: BarCluster) -> Manifest:
     naming, name = Naming(cluster), check_name(cluster)
     selector = {"app.kubernetes.io/name": CHECK_APP, "app.kubernetes.io/instance": name}
     labels = selector | {"app.kubernetes.io/managed-by": FIELD_MANAGER}
-    return {
-        "apiVersion": "apps/v1",
-        "kind": "StatefulSet",
-        "metadata": naming.metadata(name, "") | {"labels": labels},
-        "spec": {
-            "replicas": 1,
-            "serviceName": name,
-            "selector": {"matchLabels": selector},
-            "template": {
-                "metadata": {"labels": cluster.spec.pod_labels | labels},
-                "spec": _pod_spec(naming, cluster),
-            },
+    spec = {
+        "replicas": 1,
+        "serviceName": name,
+        "selector": {"matchLabels": selector},
+        "template": {
+            "metadata": {"labels": cluster.spec.pod_labels | labels},
+            "spec": _pod_spec(naming, cluster),
         },
     }
+    return build_manifest("StatefulSet", naming.metadata(name, "") | {"labels": labels}, spec=spec)
 
 
 def _pod_spec(naming: Naming, cluster: BarCluster) -> Manifest:

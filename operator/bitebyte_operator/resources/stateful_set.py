@@ -6,6 +6,7 @@ from bitebyte_operator.resources.naming import (
     KEY_SECRET,
     Manifest,
     Naming,
+    build_manifest,
 )
 from bitebyte_operator.resources.pod import build_pod_spec
 from bitebyte_operator.resources.pruning import NO_PRUNE
@@ -24,28 +25,24 @@ def build_stateful_set(
     """
     metadata = naming.metadata(naming.name, "node")
     metadata["annotations"] = {CLUSTER_ID: cluster_id}
-    return {
-        "apiVersion": "apps/v1",
-        "kind": "StatefulSet",
-        "metadata": metadata,
-        "spec": {
-            "replicas": replicas,
-            "serviceName": naming.peers,
-            "podManagementPolicy": "Parallel",
-            "updateStrategy": {"type": "OnDelete"},
-            "revisionHistoryLimit": REVISIONS_KEPT,
-            "persistentVolumeClaimRetentionPolicy": {
-                "whenDeleted": "Retain",
-                "whenScaled": "Retain",
-            },
-            "selector": {"matchLabels": naming.selector},
-            "template": {
-                "metadata": build_pod_metadata(naming, cluster.spec),
-                "spec": build_pod_spec(naming, cluster, cluster_id=cluster_id, is_ipv6=is_ipv6),
-            },
-            "volumeClaimTemplates": [_claim(naming, cluster, cluster_id)],
+    spec = {
+        "replicas": replicas,
+        "serviceName": naming.peers,
+        "podManagementPolicy": "Parallel",
+        "updateStrategy": {"type": "OnDelete"},
+        "revisionHistoryLimit": REVISIONS_KEPT,
+        "persistentVolumeClaimRetentionPolicy": {
+            "whenDeleted": "Retain",
+            "whenScaled": "Retain",
         },
+        "selector": {"matchLabels": naming.selector},
+        "template": {
+            "metadata": build_pod_metadata(naming, cluster.spec),
+            "spec": build_pod_spec(naming, cluster, cluster_id=cluster_id, is_ipv6=is_ipv6),
+        },
+        "volumeClaimTemplates": [_claim(naming, cluster, cluster_id)],
     }
+    return build_manifest("StatefulSet", metadata, spec=spec)
 
 
 def _claim(naming: Naming, cluster: BarCluster, cluster_id: str) -> Manifest:
@@ -61,13 +58,5 @@ def _claim(naming: Naming, cluster: BarCluster, cluster_id: str) -> Manifest:
     annotations = {CLUSTER_ID: cluster_id, BARCLUSTER_UID: cluster.uid, **NO_PRUNE}
     if cluster.has_generated_key:
         annotations[KEY_SECRET] = cluster.key_secret_name
-    return {
-        "apiVersion": "v1",
-        "kind": "PersistentVolumeClaim",
-        "metadata": {
-            "name": "data",
-            "labels": naming.labels("node"),
-            "annotations": annotations,
-        },
-        "spec": spec,
-    }
+    metadata = {"name": "data", "labels": naming.labels("node"), "annotations": annotations}
+    return build_manifest("PersistentVolumeClaim", metadata, spec=spec)

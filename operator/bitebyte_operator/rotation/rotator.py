@@ -16,8 +16,7 @@ from bitebyte_operator.model.cluster import BarCluster
 from bitebyte_operator.model.decision import Event
 from bitebyte_operator.model.observed import Pod
 from bitebyte_operator.observe import Observation, Observer
-from bitebyte_operator.resources.naming import Manifest, Naming
-from bitebyte_operator.resources.secrets import PEER_CA
+from bitebyte_operator.resources.naming import PEER_CA, Manifest, Naming
 from bitebyte_operator.rotation import steps
 
 ROTATE: Final = "bitebyte.io/rotate-certificates"
