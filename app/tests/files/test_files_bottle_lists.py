@@ -256,6 +256,15 @@ def test_an_x_in_a_brand_is_no_multiplier(name: str) -> None:
     assert (bottle.name, bottle.count) == (name, None)
 
 
+@pytest.mark.parametrize(
+    "ice",
+    ["Ice: 6 kg", "Ice: as needed", "Eis: 6 kg", "Hielo: 6 kg", "Glaçons: 6 kg", "冰块: 按需"],
+)
+def test_the_ice_on_a_shared_list_is_no_bottle(ice: str) -> None:
+    listed = read_bottle_list(f"Shopping list\n- Gin: 2 bottles\n- {ice}".encode())
+    assert ([bottle.name for bottle in listed.bottles], listed.errors) == (["Gin"], ())
+
+
 def test_a_hosts_own_lines_under_the_shared_lists_title_are_read_as_usual() -> None:
     lines = b"- Gin: 2x\n- Rum, Campari\n- Cola: 2 cans\n- Mixers: 2 tonic\n3 limes"
     titled, plain = (read_bottle_list(title + lines) for title in (b"Shopping list\n", b"\n"))

@@ -29,6 +29,7 @@ from bitebyte.files.measures.tokens import tokenize
 from bitebyte.files.measures.words import AFTER_A_NAME
 from bitebyte.files.menus.details_text import abv_percentages, parse_abv
 from bitebyte.files.menus.json_fields import DetailsError
+from bitebyte.files.menus.recipe_lines import is_ice
 from bitebyte.files.money.decimal_numbers import AmbiguousNumber, plain_characters
 from bitebyte.files.stock.amounts import (
     MIXED_WHOLE_PART,
@@ -229,7 +230,8 @@ def read_bottle_list(
         if rooms.skip_if_absent(at):
             continue
         name = names[at]
-        if len(cells) == 1 and is_sentence(name):
+        # The site's shopping list has ice, which is no stock.
+        if (len(cells) == 1 and is_sentence(name)) or (is_ice(name) and is_shared_list(data)):
             ledger.leave_out_part(row.number, "remark", name)
             continue
         listed = _bottle_or_error(table, amounts, rooms, at, name)
