@@ -347,7 +347,8 @@ class Resolver:
     def _offered(
         self, typed: TypedName, found: Iterable[IngredientView]
     ) -> Iterator[IngredientView]:
-        """An assumed name is no stock, so it is offered only as another spelling of itself."""
+        """An assumed name is no stock, so it is offered only as another spelling of itself.
+        Nothing is offered that has the alcohol or the allergen that the name avoids."""
         own, product = self._by_name.get(typed.key), typed.product
 
         def is_other_name(view: IngredientView) -> bool:
@@ -360,6 +361,7 @@ class Resolver:
             if view is not own
             and not (view.is_assumed and (view.is_replaced or is_other_name(view)))
             if not (typed.is_alcohol_free and _has_alcohol(view))
+            if not (_adds_allergen(view, typed) and is_other_name(view))
         )
 
 
@@ -394,6 +396,15 @@ def _has_alcohol(view: IngredientView) -> bool:
         return abv > 0
     kinds = (*recognise(kind_name_of(view)).candidates, *view.name.recognition.candidates)
     return kind_name_of(view) in FAMILIES or any(kind.abv_permille for kind in kinds)
+
+
+def _adds_allergen(view: IngredientView, typed: TypedName) -> bool:
+    """Returns whether it is a food with an allergen that the name is not known to have, as milk is
+    for coconut milk. The parts of an egg all have the same."""
+    food, asked = library().kinds.get(kind_name_of(view)), typed.recognition.kind
+    if food is None or food.group != "kitchen" or typed.product.kind in FRUIT_OF_KIND:
+        return False
+    return not set(food.allergens or ()) <= set((asked and asked.allergens) or ())
 
 
 def _is_other_food(view: IngredientView, kind: Kind | None) -> bool:
