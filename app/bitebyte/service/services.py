@@ -37,7 +37,6 @@ from bitebyte.service.inventory.stock_files import StockFiles
 from bitebyte.service.inventory.stock_levels import StockLevels
 from bitebyte.service.inventory.stock_outlook import StockOutlook
 from bitebyte.service.inventory.stocktakes import Stocktakes
-from bitebyte.service.inventory.threshold_offers import ThresholdOffers
 from bitebyte.service.kernel.backend import Backend
 from bitebyte.service.kernel.tokens import TokenSource
 from bitebyte.service.menu.branding import BarLooks
@@ -51,7 +50,6 @@ from bitebyte.service.menu.menu_report import MenuReports
 from bitebyte.service.menu.menu_search import MenuSearch
 from bitebyte.service.menu.prices import Prices
 from bitebyte.service.menu.products import Products
-from bitebyte.service.menu.recipe_kinds import RecipeKinds
 from bitebyte.service.menu.recipe_links import RecipeLinks
 from bitebyte.service.menu.recipes import Recipes
 from bitebyte.service.menu.translations import Translations
@@ -82,9 +80,7 @@ from bitebyte.service.sales.reports import Reports
 from bitebyte.service.shelf.kind_changes import KindChanges
 from bitebyte.service.shelf.own_bottles import OwnBottles
 from bitebyte.service.shelf.shelf_additions import ShelfAdditions
-from bitebyte.service.shelf.shelf_links import ShelfLinks
 from bitebyte.service.shelf.shelves import Shelves
-from bitebyte.service.shelf.to_check import ToCheck
 from bitebyte.telemetry.metrics import Metrics
 
 
@@ -138,7 +134,6 @@ class Services:
         self.stock_levels = StockLevels(backend, bars, self.inventory, metrics.stock)
         self.stock_outlook = StockOutlook(backend, bars)
         self.stocktakes = Stocktakes(backend, bars)
-        self.threshold_offers = ThresholdOffers(backend, bars)
 
         self.recipes = Recipes(backend, bars, file_thread)
         self.products = Products(backend, bars, self.recipes)
@@ -153,7 +148,6 @@ class Services:
         self.menu_search = MenuSearch(backend, bars)
         self.menus = Menus(backend, bars, self.looks, self.menu_search)
         self.prices = Prices(backend, bars)
-        self.recipe_kinds = RecipeKinds(backend, bars)
         self.recipe_links = RecipeLinks(bars, self.images, file_thread, page_client)
 
         self.party_plans = PartyPlans(backend, bars)
@@ -165,8 +159,6 @@ class Services:
         self.kind_changes = KindChanges(backend, bars)
         self.own_bottles = OwnBottles(backend, bars, file_thread)
         self.shelf_additions = ShelfAdditions(backend, bars, self.shelves, self.stock_levels)
-        self.shelf_links = ShelfLinks(backend, bars, self.merges, self.products)
-        self.to_check = ToCheck(backend, bars, self.kind_changes)
 
         self.payment_links = PaymentLinks(backend, webhook_client)
         self.tabs = Tabs(backend, bars)

@@ -238,12 +238,6 @@ MATRIX: Final[dict[str, Access]] = {
         OWNER, {"product_ids": ["{product_id}"], "section": "Short"}, refusals=BARTENDER_REFUSED
     ),
     "list_kinds": Access(STAFF),
-    "list_shelf_questions": Access(OWNER, refusals=BARTENDER_REFUSED),
-    "link_ingredient": Access(
-        OWNER,
-        {"ingredient_id": "{ingredient_id}", "product_id": "{product_id}"},
-        refusals=BARTENDER_REFUSED,
-    ),
     "set_counts_as": Access(
         OWNER,
         {"ingredient_id": "{ingredient_id}", "name": "Genever", "mode": "stand_in"},
@@ -271,8 +265,6 @@ MATRIX: Final[dict[str, Access]] = {
     "undo_kinds_change": Access(
         OWNER, {"idempotency_key": "unused"}, status=409, refusals=BARTENDER_REFUSED
     ),
-    "list_tied_classics": Access(OWNER, refusals=BARTENDER_REFUSED),
-    "free_classics": Access(OWNER, refusals=BARTENDER_REFUSED),
     "arrange_menu": Access(OWNER, {"sections": [{"name": "Short"}]}, refusals=BARTENDER_REFUSED),
     "get_party_plan": Access(STAFF),
     "plan_party": Access(OWNER, {"guest_count": 12}, refusals=BARTENDER_REFUSED),
@@ -346,11 +338,6 @@ MATRIX: Final[dict[str, Access]] = {
     "get_shopping_list": Access(STAFF),
     "list_alerts": Access(STAFF),
     "acknowledge_alert": Access(STAFF),
-    "answer_threshold_offers": Access(
-        OWNER,
-        {"items": [{"ingredient_id": "{ingredient_id}", "is_automatic": True}]},
-        refusals=BARTENDER_REFUSED,
-    ),
     # Notifications
     "list_notifications": Access(SIGNED_IN),
     "read_all_notifications": Access(SIGNED_IN),
@@ -755,8 +742,8 @@ KEY_READS: Final = _names("""
     get_till_report get_undo_refunds get_waste_report list_alerts list_audit_events list_bar_orders
     list_club_members list_deliveries list_guests list_ingredients
     list_kinds list_my_tabs list_notes list_products list_receipts list_recipes
-    list_restorable_orders list_shelf_questions list_staff list_stock_levels list_stock_movements
-    list_stocktakes list_tables list_tabs list_tied_classics list_till_reports
+    list_restorable_orders list_staff list_stock_levels list_stock_movements
+    list_stocktakes list_tables list_tabs list_till_reports
     list_to_check list_translations search_shelf stream_bar_events stream_topics
     get_book list_book_purchases list_made_drinks
 """)
@@ -769,11 +756,11 @@ KEY_READS_SECRET: Final = _names("""
 
 KEY_WRITES: Final = _names("""
     accept_kind_review acknowledge_alert add_classics add_club_member add_to_shelf
-    answer_threshold_offers answer_to_check arrange_menu block_customer block_guest certify_receipt
+    answer_to_check arrange_menu block_customer block_guest certify_receipt
     change_tab change_table_code charge_tab check_payment_link check_stock_lines clear_table
     close_till commit_menu_import correct_stock_level correct_tab count_stock create_ingredient
     create_payment_link create_product create_table declare_contents dismiss_bill_request edit_order
-    finish_stocktake free_classics limit_guests link_ingredient mail_receipt
+    finish_stocktake limit_guests mail_receipt
     make_batch mark_order_made merge_ingredient move_cash move_order move_tab_lines open_tab
     open_till pay_tab place_order plan_party put_bar_picture put_product_image quote_sale
     read_bottle_list read_recipe read_recipe_link

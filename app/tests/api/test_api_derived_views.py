@@ -29,8 +29,8 @@ from bitebyte.service.kernel.reads import ReadIntent
 
 STEPS = 40
 PAGES = """
-book book/purchases classics/kinds kinds menu menu/search?q=gin products
-reports/menu shelf shelf/questions shelf/to-check shopping-list stock-levels
+book book/purchases kinds menu menu/search?q=gin products
+reports/menu shelf shelf/to-check shopping-list stock-levels
 """.split()  # noqa: SIM905  easier to read
 NAMES = ("Gin", "Roku gin", "Campari", "Suze", "Lime", "Lime juice", "Almonds", "Zirbenz")
 

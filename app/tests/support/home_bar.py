@@ -1,6 +1,7 @@
 """A bar that is driven with the requests that the site sends."""
 
 from dataclasses import dataclass
+from itertools import batched
 from typing import Any
 
 from api_scene import Http, new_number
@@ -24,10 +25,31 @@ class Home:
         """Adds kinds without an amount, which leaves them untracked."""
         return await self.add(*({"kind": kind, "unit": "unknown"} for kind in kinds), **more)
 
+    async def questions(self, of_type: str) -> list[Any]:
+        """Returns the subjects of To check's questions of this type."""
+        rows = (await self.owner.get(f"{self.path}/shelf/to-check", params=LATEST))["items"]
+        return [row[of_type] for row in rows if row["type"] == of_type]
+
+    async def undeclared(self) -> dict[str, Any]:
+        """Returns To check's questions about allergens, by name."""
+        asked = await self.questions("bottle")
+        return {x["name"]: x for x in asked if x["asks_label"] and not x["is_declared"]}
+
+    async def sell_everything(self) -> None:
+        """Puts each ingredient in a drink, because To check asks only about those."""
+        rows = (await self.owner.get(f"{self.path}/stock-levels", params=LATEST))["items"]
+        for some in batched(rows, 15, strict=False):
+            recipe = [
+                {"ingredient_id": x["ingredient_id"], "amount": "1", "unit": x["available"]["unit"]}
+                for x in some
+            ]
+            body = {"name": f"No. {new_number()}", "section": "Own", "price": "0", "recipe": recipe}
+            await self.owner.post(f"{self.path}/products", body)
+
     async def confirm_labels(self, *names: str) -> None:
-        """Declares the typical allergens of those of these bottles that have any."""
-        for bottle in (await self.owner.get(f"{self.path}/shelf", params=LATEST))["unchecked"]:
-            if bottle["name"] in names and bottle["typical_allergens"] is not None:
+        """Declares the usual allergens of those of these bottles that To check suggests any for."""
+        for name, bottle in (await self.undeclared()).items():
+            if name in names and bottle["typical_allergens"] is not None:
                 path = f"/ingredients/{bottle['ingredient_id']}/contents"
                 label = {
                     "abv_permille": bottle["abv_permille"],

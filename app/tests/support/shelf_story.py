@@ -9,9 +9,9 @@ empty Roku             marks it as empty
 declare Roku 43% nuts  declares its ABV and all of its allergens, which may be none
 undo 1                 undoes the first addition of the story, or shows the refusal
 garnish Olive on top   saves a glass of water with that garnish, and confirms its usual allergens
-yes                    answers the shelf's first question
 counts Roku | genever   says what a bottle counts as; so do `instead`, `make-do` and `never`
 take-back              undoes the last of those
+merge gin | Roku       merges the first into the second
 to-check               shows the ranked questions
 usual                  lists the bottles that have a usual answer
 accept                 accepts all usual answers; `take-back` undoes that
@@ -141,7 +141,8 @@ class Story:
         answers = (
             {"name": row["name"], "allergens": row["typical_allergens"] or []}
             | {"abv_permille": row["abv_permille"]}
-            for row in (await self._get("shelf"))["unchecked_garnishes"]
+            for row in await self.home.questions("bottle")
+            if row["ingredient_id"] is None
         )
         await self._add(*answers, mode="garnish")
 
@@ -152,12 +153,9 @@ class Story:
         response = await self.home.owner.send("PUT", path, body)
         assert response.is_success, response.text
 
-    async def _yes(self, _: str) -> None:
-        question = (await self._get("shelf/questions"))["items"][0]
-        for _tap in range(2):
-            await self._post(
-                "shelf/links", {x: question[x] for x in ("ingredient_id", "use_id", "product_id")}
-            )
+    async def _merge(self, text: str) -> None:
+        source_id, into_id = [await self._id_of(name) for name in text.split(" | ")]
+        await self._post(f"/ingredients/{source_id}/merge", {"into_id": into_id})
 
     async def _counts(self, text: str, mode: str = "always") -> None:
         (bottle, name), key = text.split(" | "), f"story-{new_number()}"
@@ -174,9 +172,6 @@ class Story:
         assert listed["count"] == len(listed["items"])
         return list(map(_question, listed["items"])) or ["nothing"]
 
-    async def _bottle_questions(self) -> list[Any]:
-        return [x["bottle"] for x in (await self._get("shelf/to-check"))["items"] if "bottle" in x]
-
     async def _send_answers(self, bottles: list[Any], **changes: Any) -> None:
         fields = ("ingredient_id", "version", "abv_permille", "abv_is_estimate")
         items = [
@@ -191,14 +186,16 @@ class Story:
             assert response.is_success, response.text
 
     async def _usual(self, _: str) -> list[str]:
-        return [x["name"] for x in await self._bottle_questions() if x["is_usual"]] or ["nothing"]
+        return [x["name"] for x in await self.home.questions("bottle") if x["is_usual"]] or [
+            "nothing"
+        ]
 
     async def _accept(self, _: str) -> None:
-        await self._send_answers([x for x in await self._bottle_questions() if x["is_usual"]])
+        await self._send_answers([x for x in await self.home.questions("bottle") if x["is_usual"]])
 
     async def _answer(self, text: str) -> None:
         name, kind = text.split(" | ")
-        asked = [x for x in await self._bottle_questions() if x["name"] == name]
+        asked = [x for x in await self.home.questions("bottle") if x["name"] == name]
         await self._send_answers(asked, kind=kind.strip("-"), allergens=[])
 
     async def _instead(self, text: str) -> None:
@@ -336,8 +333,8 @@ class Story:
                     name in listed
                 )
                 shown.append(f"{name}: {_state(level)}{marks}")
-        questions = (await self._get("shelf/questions"))["items"]
-        return shown + [f"{x['type']}: {x['use_name']} for {x['name']}?" for x in questions]
+        duplicates = await self.home.questions("duplicate")
+        return shown + [f"duplicate: {x['name']} of {x['into']['name']}?" for x in duplicates]
 
     async def _party(self, _: str) -> list[str]:
         ids = [drink["id"] for drink in (await self.home.by_name("products")).values()]
@@ -374,7 +371,7 @@ def _listed_item(row: Any) -> dict[str, Any]:
 def _question(item: Any) -> str:
     counts = f"({item['on_sale_count']} on sale, {item['hidden_count']} hidden)"
     if (bottle := item.get("bottle")) is None:
-        listed = (x for part in item.values() if isinstance(part, list) for x in part)
+        listed = item.get("ingredients") or [item[item["type"]]]
         return f"{item['type']}: {', '.join(x['name'] for x in listed)} {counts}"
     parts = [f"{offer['type']} {offer['name']}?" for offer in bottle["offers"]]
     if bottle["asks_kind"]:

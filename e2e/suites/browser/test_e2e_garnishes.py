@@ -39,7 +39,7 @@ def test_host_sees_how_many_drinks_are_hidden_and_answers_for_their_garnishes(
         page.goto(SHELF)
         page.get_by_role("radio", name="Add").tap()
         add_classics(page)
-        confirm = page.get_by_role("button", name="All labels match")
+        confirm = page.get_by_role("button", name="Accept all usual answers")
         confirm.wait_for()
         host.screenshot("garnishes-1-classics")
         confirm.tap()

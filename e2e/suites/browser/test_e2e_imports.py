@@ -153,7 +153,7 @@ def test_files_are_mapped_and_imported_on_a_phone(cluster: Cluster, artifacts_di
         expect(page.get_by_role("button", name="Undo last change")).to_be_enabled()
         page.get_by_role("combobox", name="Left").select_option(label="Amount (Bottles)")
         expect(page.get_by_test_id("listed-bottles")).to_contain_text("× 3")
-        see("Bottles to check (2)", "import-shelf")
+        see("Add 2 items", "import-shelf")
         faults += layout_faults(page, SCREENS) + person.small_targets()
         press("Add 2 items")
         press("Done")

@@ -73,7 +73,7 @@ def open_home_bar(host: Journey) -> None:
     page.keyboard.press("Escape")
     tick_bottles(page, ("Gin", "Tonic water"))
     add_classics(page)
-    host.visit(f"{WORK}/share", "All labels match")
+    host.visit(f"{WORK}/share", re.compile("^Accept all usual answers"))
     host.visit(f"{WORK}/settings", "More", "Settings")
     party = page.get_by_role("checkbox", name="Drinks are free")
     party.tap()

@@ -94,7 +94,7 @@ def check_allergens(host: Person) -> None:
     expect(step.get_by_role("button", name="Skip for now")).to_be_visible()
     keystrokes.read(step)
     check_layout(host, "opening-2-allergens")
-    keystrokes.tap(step.get_by_role("button", name="All labels match"))
+    keystrokes.tap(step.get_by_role("button", name="Accept all usual answers"))
     assert keystrokes.seconds < ALLERGEN_STEP_S_MAX
 
 
@@ -213,14 +213,11 @@ def restock(owner: Person) -> None:
     page.get_by_role("button", name="Scan").tap()
     page.get_by_label("Or enter the number").fill("5000299225004")
     page.get_by_role("button", name="Find", exact=True).tap()
-    page.get_by_role("dialog").get_by_role("button", name="Blanco tequila").tap()
+    expect(page.get_by_text("Barcode 5000299225004 is new.")).to_be_visible()
+    tick_bottles(page, ("Blanco tequila",))
     page.get_by_role("radio", name="Recipes").tap()
     page.get_by_role("button", name=re.compile("^Margarita")).tap()
     page.get_by_role("button", name="Add 1 drink to menu").tap()
-    asked = page.get_by_role("dialog", name="Check allergens")
-    expect(asked).to_contain_text("Blanco tequila")
-    expect(asked).not_to_contain_text("Kahlua")  # It is not in this drink.
-    page.get_by_role("button", name="Skip for now").tap()
     price = page.get_by_label("Price per drink")
     price.fill("nine")
     price.press("Enter")
@@ -228,6 +225,10 @@ def restock(owner: Person) -> None:
     assert "422" in owner.console_errors.pop(), "the browser logs the refusal"
     price.fill("9.50")
     price.press("Enter")
+    asked = page.get_by_role("dialog", name="Check allergens")
+    expect(asked).to_contain_text("Blanco tequila")
+    expect(asked).not_to_contain_text("Kahlua")  # It is not in a drink on the menu.
+    page.get_by_role("button", name="Skip for now").tap()
     expect(page.get_by_role("button", name="Pour", exact=True)).to_be_enabled()
     check_layout(owner, "opening-10-recipe")
     page.get_by_role("button", name="Close").tap()
@@ -236,6 +237,8 @@ def restock(owner: Person) -> None:
         page.get_by_role("radio", name=tab).tap()
         check_layout(owner, f"opening-11-tablet-{tab.split()[0].lower()}")
     add_classics(page)
+    price.fill("8")
+    price.press("Enter")
     page.get_by_role("button", name=re.compile("^Kahlua")).tap()
     page.get_by_label("ABV (%)").fill("16.5")
     page.get_by_role("checkbox", name="No allergens").tap()
@@ -243,8 +246,6 @@ def restock(owner: Person) -> None:
     page.get_by_role("button", name="Save").tap()
     expect(page.get_by_text("Kahlua: saved.")).to_be_visible()
     page.get_by_role("button", name="Skip for now").tap()
-    price.fill("8")
-    price.press("Enter")
     expect(page.get_by_role("link", name="Edit Margarita", exact=True)).to_contain_text("9.50")
     expect(page.get_by_role("link", name="Edit Black Russian")).to_contain_text("8.00")
     page.goto("/bars/a-ming-de-jiu-ba")
@@ -273,7 +274,7 @@ def confirm_seltzer(owner: Person, url: str) -> None:
     page = owner.page
     page.goto(f"/work/{slug}/classics")
     questions = open_to_check(page).get_by_role("region", name="Bottles")
-    expect(questions).to_contain_text("Harbour seltzer Soda water")
+    expect(questions).to_contain_text("Harbour seltzer 0% Soda water")
     seltzer_row = questions.get_by_role("listitem").filter(has_text="Harbour seltzer")
     seltzer_row.get_by_role("button", name="Matches").tap()
     expect(bottle(page, "Harbour seltzer")).to_contain_text("Soda water")

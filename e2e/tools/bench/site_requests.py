@@ -23,12 +23,12 @@ class SiteRequest(NamedTuple):
 
 _OF_BAR: Final = """
 alerts api-keys audit book?language=en book/history book/purchases?language=en
-classics/kinds club-members deliveries guests ingredients?limit=200 invitations kinds?language=en
+club-members deliveries guests ingredients?limit=200 invitations kinds?language=en
 menu menu?first=true menu/search?q=gin menu-export?format=json my-tabs my-tabs/next notes
 ordering-rules orders?day_totals=true party-plan pickup price-rules products queue receipts register
 reports/choices reports/cost-of-goods reports/menu reports/sales reports/sales-by-hour
 reports/staff reports/stock-use reports/waste
-restorable-orders shelf?language=en shelf/questions shelf/search?find=gin
+restorable-orders shelf?language=en shelf/search?find=gin
 shelf/to-check?language=en shopping-list staff stock stock-forecast stock-levels?alerted=false
 stock-levels?alerted=true stock-movements stocktakes tab-settings tab-terms tables tabs till
 till/export?first_day={day}&last_day={day} till/reports translations webhooks

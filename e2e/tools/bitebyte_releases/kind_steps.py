@@ -124,7 +124,8 @@ async def _serve_assumed_names(ask: Callable[..., Awaitable[Any]], bar: str) -> 
         {"name": "rum"},
         {"name": "grapefruits", "amount": "3"},
     )
-    await ask("POST", f"{bar}/shelf/links", mastiha | {"use_id": bought[0]["ingredient_id"]})
+    real = {"ingredient_id": bought[0]["ingredient_id"], "name": "mastiha"}
+    await ask("POST", f"{bar}/shelf/counts-as", real, headers={"Idempotency-Key": "mastiha"})
     stand_in = {"ingredient_id": bought[1]["ingredient_id"], "name": "Cachaça", "mode": "stand_in"}
     await ask("POST", f"{bar}/shelf/counts-as", stand_in, headers={"Idempotency-Key": "make-do"})
     rum = await ask("GET", f"/api/v1/ingredients/{bought[1]['ingredient_id']}")

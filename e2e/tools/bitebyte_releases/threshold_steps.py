@@ -13,5 +13,3 @@ async def follow_the_pours(ask: Callable[..., Awaitable[Any]], bar: str) -> None
     await ask("POST", f"{bar}/menu-imports/{uploaded['id']}/commit")
     for source in ("owner", "automatic"):
         await ask("PATCH", f"/api/v1/ingredients/{cider_id}", {"threshold_source": source})
-    answers = {"items": [{"ingredient_id": cider_id, "is_automatic": True}]}
-    await ask("POST", f"{bar}/threshold-offers", answers)

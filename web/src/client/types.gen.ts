@@ -1100,9 +1100,15 @@ export type BottleOfferAnswer = {
 /**
  * BottleQuestionAnswer
  *
- * With `asks_kind`, `kind` is only the likeliest one, if any. Without `asks_label`, only the
- * `offers` are open.
+ * An ingredient's declared ABV and allergens, or else the usual ones of its kind, which are
+ * model-labelled and count only once they are sent as an answer. Null if there are none.
  * `has_own_abv` and `is_declared`: the ABV, or the allergens, do not come from the kind.
+ * `has_label` is false for fresh produce. `is_usual`: this is a whole answer for a name that the
+ * catalogue knows word for word, so it can be accepted together with others.
+ *
+ * With `asks_kind`, `kind` is only the likeliest one, if any. Without `asks_label`, only the
+ * `offers` are open. A garnish that is no ingredient yet has no `ingredient_id`: answer for it
+ * with the mode `garnish` of `POST /bars/{bar}/shelf/additions`.
  */
 export type BottleQuestionAnswer = {
     /**
@@ -1136,7 +1142,7 @@ export type BottleQuestionAnswer = {
     /**
      * Ingredient Id
      */
-    ingredient_id: string;
+    ingredient_id: string | null;
     /**
      * Is Declared
      */
@@ -1412,7 +1418,6 @@ export type ChosenAnswer = {
  * `listed`: the bar has a product of this name, `product_id`. Its own recipe then decides, and
  * `missing` may give a name that is not in the library. The typical allergens and strength
  * (before dilution) are model-labelled. An empty list does not mean that the drink is safe.
- * `unchecked_garnish` would join `unchecked_garnishes` if the drink were added.
  */
 export type ClassicAnswer = {
     /**
@@ -1451,7 +1456,6 @@ export type ClassicAnswer = {
      * Typical Allergens
      */
     typical_allergens: Array<string>;
-    unchecked_garnish?: UncheckedGarnishAnswer;
     /**
      * Uses
      */
@@ -2657,6 +2661,23 @@ export type DrinkRowsAnswer = {
 };
 
 /**
+ * DuplicateAnswer
+ *
+ * An ingredient that seems to be the same product as the older `into`, and can be merged.
+ */
+export type DuplicateAnswer = {
+    /**
+     * Ingredient Id
+     */
+    ingredient_id: string;
+    into: AskedIngredientAnswer;
+    /**
+     * Name
+     */
+    name: string;
+};
+
+/**
  * EmailAnswer
  *
  * Your e-mail address. Notifications are only mailed to a verified one.
@@ -3529,26 +3550,6 @@ export type IngredientAnswer = {
 };
 
 /**
- * IngredientLinkRequest
- *
- * The ids of a question. For an assumed ingredient, `use_id` can be any in a like unit.
- */
-export type IngredientLinkRequest = {
-    /**
-     * Ingredient Id
-     */
-    ingredient_id: string;
-    /**
-     * Product Id
-     */
-    product_id?: string | null;
-    /**
-     * Use Id
-     */
-    use_id?: string | null;
-};
-
-/**
  * IngredientPage
  *
  * Ingredients by name.
@@ -4318,56 +4319,6 @@ export type LinkIdentityRequest = {
 };
 
 /**
- * LinkQuestionAnswer
- *
- * `use`: drinks are poured from the assumed ingredient `name`, for which `use_name` may do.
- * `duplicate`: the two seem to be one product. `kind`: `drink` asks for `name`, and may mean the
- * kind `use_name`.
- */
-export type LinkQuestionAnswer = {
-    /**
-     * Drink
-     */
-    drink: string | null;
-    /**
-     * Ingredient Id
-     */
-    ingredient_id: string;
-    /**
-     * Name
-     */
-    name: string;
-    /**
-     * Product Id
-     */
-    product_id: string | null;
-    /**
-     * Type
-     */
-    type: 'use' | 'duplicate' | 'kind';
-    /**
-     * Use Id
-     */
-    use_id: string | null;
-    /**
-     * Use Name
-     */
-    use_name: string;
-};
-
-/**
- * LinkQuestionList
- *
- * The open questions. An assumed ingredient has up to three.
- */
-export type LinkQuestionList = {
-    /**
-     * Items
-     */
-    items: Array<LinkQuestionAnswer>;
-};
-
-/**
  * LinkedPhotoAnswer
  *
  * `webp` is the image in Base64. `credit` is the page's, or else the name of its site.
@@ -4414,6 +4365,7 @@ export type LinkedRecipeAnswer = {
  *
  * `abv_is_estimate`: the ABV is only the usual one of the kind. Send it along. If
  * `usual_abv_permille` is present, send that as an estimate instead of asking for the ABV.
+ * `heading_kind` is the kind of the heading above an unknown bottle, for the host to confirm.
  */
 export type ListedBottleAnswer = {
     /**
@@ -4444,6 +4396,10 @@ export type ListedBottleAnswer = {
      * Candidates
      */
     candidates: Array<LikelyIngredientAnswer>;
+    /**
+     * Heading Kind
+     */
+    heading_kind?: string;
     /**
      * Kind
      */
@@ -10378,7 +10334,7 @@ export type ShelfAdditionAnswer = {
  *
  * `bought` adds the amounts to the stock. `counted` replaces the stock of these items.
  * `to_buy` puts those that are assumed, empty or new on the shopping list, without an alert.
- * `garnish` answers `unchecked_garnishes`, with their `name`, ABV and `allergens`. Each becomes an
+ * `garnish` answers for To check's garnishes, with a `name`, ABV and `allergens`. Each becomes an
  * ingredient to buy, named without words such as `on top`, so that it puts no drink on sale.
  * `only_assumed` leaves out each item whose `ingredient_id` is no longer assumed, so that an old
  * answer about a recipe's new name cannot change stock that has been confirmed since.
@@ -10413,19 +10369,12 @@ export type ShelfAdditionRequest = {
  *
  * The library, matched against a bar's stock. `purchases` starts with the one that unlocks the
  * most drinks.
- * `hidden_drink_count` is the number of active drinks that allergy filters hide until `unchecked`
- * and `unchecked_garnishes` are declared. `unchecked_mentions` is omitted if it is empty.
- * `stores_estimates` is always true: the pages of release 9 read it during a rolling upgrade.
  */
 export type ShelfAnswer = {
     /**
      * Classics
      */
     classics: Array<ClassicAnswer>;
-    /**
-     * Hidden Drink Count
-     */
-    hidden_drink_count: number;
     /**
      * Kinds
      */
@@ -10434,27 +10383,7 @@ export type ShelfAnswer = {
      * Purchases
      */
     purchases: Array<ShelfPurchaseAnswer>;
-    /**
-     * Questions
-     */
-    questions: Array<ShelfQuestionAnswer>;
     recipe: ClassicRecipeAnswer | null;
-    /**
-     * Stores Estimates
-     */
-    stores_estimates?: boolean;
-    /**
-     * Unchecked
-     */
-    unchecked: Array<UncheckedAnswer>;
-    /**
-     * Unchecked Garnishes
-     */
-    unchecked_garnishes: Array<UncheckedGarnishAnswer>;
-    /**
-     * Unchecked Mentions
-     */
-    unchecked_mentions?: Array<UncheckedMentionsAnswer>;
 };
 
 /**
@@ -10519,22 +10448,10 @@ export type ShelfItemRequest = {
  * A kind of ingredient.
  *
  * `ingredients` names the bar's ingredients of this kind that are in stock. A `tracked` kind
- * follows its quantity; a tracked ingredient in `questions` has
- * the same effect. `gives` lists the kinds that can be made from it. `typical_allergens` is
- * model-labelled and must be checked against the bottle; null if brands differ, or if the name
- * of an undeclared bottle is not certainly this kind.
- * `allergens_declared`: the bar has made its own declaration, or makes it from a recipe of its
- * own. `pack` is the usual one where the bar is; null for kinds that are not counted.
+ * follows its quantity. `gives` lists the kinds that can be made from it.
+ * `pack` is the usual one where the bar is; null for kinds that are not counted.
  */
 export type ShelfKindAnswer = {
-    /**
-     * Allergens Declared
-     */
-    allergens_declared: boolean;
-    /**
-     * Barcodes
-     */
-    barcodes: Array<string>;
     /**
      * Common
      */
@@ -10568,10 +10485,6 @@ export type ShelfKindAnswer = {
      * Tracked
      */
     tracked: boolean;
-    /**
-     * Typical Allergens
-     */
-    typical_allergens: Array<string> | null;
 };
 
 /**
@@ -10588,31 +10501,6 @@ export type ShelfPurchaseAnswer = {
      * Unlocks
      */
     unlocks: Array<string>;
-};
-
-/**
- * ShelfQuestionAnswer
- *
- * An ingredient that may be of the kind with the id `kind`. No classic uses it until its ABV
- * is declared with `PUT /ingredients/{ingredient_id}/contents`, which decides the match.
- */
-export type ShelfQuestionAnswer = {
-    /**
-     * Ingredient Id
-     */
-    ingredient_id: string;
-    /**
-     * Kind
-     */
-    kind: string;
-    /**
-     * Name
-     */
-    name: string;
-    /**
-     * Typical Abv Permille
-     */
-    typical_abv_permille: number;
 };
 
 /**
@@ -12832,81 +12720,6 @@ export type TextLineAnswer = {
 };
 
 /**
- * ThresholdChoiceRequest
- *
- * If `is_automatic` is false, the current threshold becomes the owner's.
- */
-export type ThresholdChoiceRequest = {
-    /**
-     * Ingredient Id
-     */
-    ingredient_id: string;
-    /**
-     * Is Automatic
-     */
-    is_automatic: boolean;
-};
-
-/**
- * ThresholdChoicesRequest
- *
- * The answers to some or all of the offers.
- */
-export type ThresholdChoicesRequest = {
-    /**
-     * Items
-     */
-    items: Array<ThresholdChoiceRequest>;
-};
-
-/**
- * ThresholdOfferAnswer
- *
- * `is_default` is false if the current threshold looks like one that staff have entered.
- */
-export type ThresholdOfferAnswer = {
-    automatic: QuantityAnswer;
-    current: QuantityAnswer | null;
-    /**
-     * Ingredient Id
-     */
-    ingredient_id: string;
-    /**
-     * Is Default
-     */
-    is_default: boolean;
-    /**
-     * Name
-     */
-    name: string;
-};
-
-/**
- * ThresholdOfferList
- *
- * Offers, by name.
- */
-export type ThresholdOfferList = {
-    /**
-     * Items
-     */
-    items: Array<ThresholdOfferAnswer>;
-};
-
-/**
- * TiedClassicsAnswer
- *
- * The names of a home bar's classics whose recipes name only particular bottles, or ask for a
- * kind that has run out while a close relative is in stock.
- */
-export type TiedClassicsAnswer = {
-    /**
-     * Drinks
-     */
-    drinks: Array<string>;
-};
-
-/**
  * TillAnswer
  *
  * Activity since the till was last closed. `number` will be the number of its report.
@@ -13454,25 +13267,21 @@ export type ToCheckAnswer = {
 /**
  * ToCheckItemAnswer
  *
- * One row. `on_sale_count` drinks can go on sale with its answer, and filters hide
- * `hidden_count` drinks until then. Each `bottle` has its own row, and any other type has one:
+ * One question. `on_sale_count` drinks can go on sale with its answer, and filters hide
+ * `hidden_count` drinks until then. It has the field that its `type` names, or `ingredients`:
  *
  * - `review`: the finer and newly known kinds for a home bar from an earlier release.
- * - `labels`: the produce, `garnishes` and unstocked ingredients that are on a drink's label.
- * - `mentions`: drinks whose texts name a food that their lines lack.
+ * - `bottle`: the kind or the label of an ingredient or a garnish.
+ * - `mention`: a drink whose texts name a food that its lines lack.
+ * - `duplicate`: a product that is on the shelf twice.
+ * - `size`: a drink whose sizes may pour the wrong amounts.
  * - `unchecked`: `ingredients` that drinks are sold with, although only recipes name them.
  * - `uncounted`: the tracked `ingredients`, if none has stock.
  * - `untracked`: `ingredients` that could be tracked in their usual size.
- * - `repairs`: duplicates, and recipes that may ask for the wrong kind.
- * - `thresholds`: low-stock thresholds that could be automatic.
- * - `sizes`: drinks whose sizes may pour the wrong amounts.
  */
 export type ToCheckItemAnswer = {
     bottle?: BottleQuestionAnswer;
-    /**
-     * Garnishes
-     */
-    garnishes?: Array<UncheckedGarnishAnswer>;
+    duplicate?: DuplicateAnswer;
     /**
      * Hidden Count
      */
@@ -13481,35 +13290,17 @@ export type ToCheckItemAnswer = {
      * Ingredients
      */
     ingredients?: Array<AskedIngredientAnswer>;
-    /**
-     * Labels
-     */
-    labels?: Array<UsualLabelAnswer>;
-    /**
-     * Mentions
-     */
-    mentions?: Array<UncheckedMentionsAnswer>;
+    mention?: UncheckedMentionsAnswer;
     /**
      * On Sale Count
      */
     on_sale_count: number;
-    /**
-     * Repairs
-     */
-    repairs?: Array<LinkQuestionAnswer>;
     review?: KindReviewAnswer;
-    /**
-     * Sizes
-     */
-    sizes?: Array<SizeQuestionAnswer>;
-    /**
-     * Thresholds
-     */
-    thresholds?: Array<ThresholdOfferAnswer>;
+    size?: SizeQuestionAnswer;
     /**
      * Type
      */
-    type: 'review' | 'bottle' | 'labels' | 'mentions' | 'unchecked' | 'uncounted' | 'untracked' | 'repairs' | 'thresholds' | 'sizes';
+    type: 'review' | 'bottle' | 'mention' | 'duplicate' | 'size' | 'unchecked' | 'uncounted' | 'untracked';
 };
 
 /**
@@ -13788,88 +13579,6 @@ export type TranslationsRequest = {
 };
 
 /**
- * UncheckedAnswer
- *
- * An ingredient in stock, an empty bottle of a kind in stock, or any other ingredient on the
- * label of an available drink, whose allergens are not declared. Declare them with
- * `PUT /ingredients/{ingredient_id}/contents`. `typical_allergens` is model-labelled, and null if
- * the library has no suggestion. `has_label` is false for fresh produce. `typical_abv_permille` is
- * the ABV that its name suggests. `abv_is_estimate` is present if `abv_permille`, or else that
- * suggestion, is only the usual one of its kind. `usual_allergens` is present if its kind has a
- * suggestion although its brand is unknown, or although it is bottled. `is_usual`: there is a
- * suggestion, and the catalogue knows the name word for word. Confirm any other singly.
- */
-export type UncheckedAnswer = {
-    /**
-     * Abv Is Estimate
-     */
-    abv_is_estimate?: boolean;
-    /**
-     * Abv Permille
-     */
-    abv_permille: number | null;
-    /**
-     * Has Label
-     */
-    has_label: boolean;
-    /**
-     * Ingredient Id
-     */
-    ingredient_id: string;
-    /**
-     * Is Usual
-     */
-    is_usual: boolean;
-    /**
-     * Name
-     */
-    name: string;
-    /**
-     * Typical Abv Permille
-     */
-    typical_abv_permille?: number | null;
-    /**
-     * Typical Allergens
-     */
-    typical_allergens: Array<string> | null;
-    /**
-     * Usual Allergens
-     */
-    usual_allergens?: Array<string>;
-    /**
-     * Version
-     */
-    version: number;
-};
-
-/**
- * UncheckedGarnishAnswer
- *
- * A garnish that is none of the bar's ingredients. To declare it, send it to
- * `POST /bars/{bar}/shelf/additions` with the mode `garnish`. Creating an ingredient with this
- * name and unit instead says that the bar owns it. The ABV and allergens are model-labelled, or
- * null.
- */
-export type UncheckedGarnishAnswer = {
-    /**
-     * Abv Permille
-     */
-    abv_permille: number | null;
-    /**
-     * Name
-     */
-    name: string;
-    /**
-     * Typical Allergens
-     */
-    typical_allergens: Array<string> | null;
-    /**
-     * Unit
-     */
-    unit: string;
-};
-
-/**
  * UncheckedMentionsAnswer
  *
  * An active drink whose name, description, method or garnish names foods that its lines do not
@@ -14106,49 +13815,6 @@ export type UpkeepAnswer = {
      * Takes Orders
      */
     takes_orders: boolean;
-};
-
-/**
- * UsualLabelAnswer
- *
- * An ingredient's declared ABV and allergens, or else the usual ones of its kind, which are
- * model-labelled and count only once they are sent as an answer. Null if there are none.
- * `has_label` is false for fresh produce. `is_usual`: this is a whole answer for a name that the
- * catalogue knows word for word, so it can be accepted together with others.
- */
-export type UsualLabelAnswer = {
-    /**
-     * Abv Is Estimate
-     */
-    abv_is_estimate: boolean;
-    /**
-     * Abv Permille
-     */
-    abv_permille: number | null;
-    /**
-     * Has Label
-     */
-    has_label: boolean;
-    /**
-     * Ingredient Id
-     */
-    ingredient_id: string;
-    /**
-     * Is Usual
-     */
-    is_usual: boolean;
-    /**
-     * Name
-     */
-    name: string;
-    /**
-     * Typical Allergens
-     */
-    typical_allergens: Array<string> | null;
-    /**
-     * Version
-     */
-    version: number;
 };
 
 /**
@@ -17373,156 +17039,6 @@ export type AddClassicsResponses = {
 };
 
 export type AddClassicsResponse = AddClassicsResponses[keyof AddClassicsResponses];
-
-export type ListTiedClassicsData = {
-    body?: never;
-    headers?: {
-        /**
-         * Bitebyte-Min-Index
-         *
-         * Wait for this log index to be applied; 503 `node_behind` on timeout.
-         */
-        'BiteByte-Min-Index'?: string;
-    };
-    path: {
-        /**
-         * Bar
-         *
-         * Id or slug of the bar.
-         */
-        bar: string;
-    };
-    query?: {
-        /**
-         * Consistency
-         *
-         * `linearizable`: sees all confirmed writes. `session` (default when signed in): sees your own writes. `stale` (default otherwise): reads the node's local state.
-         */
-        consistency?: Consistency | null;
-    };
-    url: '/api/v1/bars/{bar}/classics/kinds';
-};
-
-export type ListTiedClassicsErrors = {
-    /**
-     * Malformed request or missing header
-     */
-    400: ProblemAnswer;
-    /**
-     * Not signed in
-     */
-    401: ProblemAnswer;
-    /**
-     * Not found, or not visible to you
-     */
-    404: ProblemAnswer;
-    /**
-     * The URL is too long
-     */
-    414: ProblemAnswer;
-    /**
-     * Validation failed
-     */
-    422: ProblemAnswer;
-    /**
-     * No leader, node overloaded or behind, outcome unknown, or database unavailable
-     */
-    503: ProblemAnswer;
-};
-
-export type ListTiedClassicsError = ListTiedClassicsErrors[keyof ListTiedClassicsErrors];
-
-export type ListTiedClassicsResponses = {
-    /**
-     * The drinks
-     */
-    200: TiedClassicsAnswer;
-};
-
-export type ListTiedClassicsResponse = ListTiedClassicsResponses[keyof ListTiedClassicsResponses];
-
-export type FreeClassicsData = {
-    body?: never;
-    headers?: {
-        /**
-         * Bitebyte-Min-Index
-         *
-         * Wait for this log index to be applied; 503 `node_behind` on timeout.
-         */
-        'BiteByte-Min-Index'?: string;
-    };
-    path: {
-        /**
-         * Bar
-         *
-         * Id or slug of the bar.
-         */
-        bar: string;
-    };
-    query?: {
-        /**
-         * Consistency
-         *
-         * `linearizable`: sees all confirmed writes. `session` (default when signed in): sees your own writes. `stale` (default otherwise): reads the node's local state.
-         */
-        consistency?: Consistency | null;
-    };
-    url: '/api/v1/bars/{bar}/classics/kinds';
-};
-
-export type FreeClassicsErrors = {
-    /**
-     * Malformed request or missing header
-     */
-    400: ProblemAnswer;
-    /**
-     * Not signed in
-     */
-    401: ProblemAnswer;
-    /**
-     * Not allowed
-     */
-    403: ProblemAnswer;
-    /**
-     * Not found, or not visible to you
-     */
-    404: ProblemAnswer;
-    /**
-     * The request body timed out
-     */
-    408: ProblemAnswer;
-    /**
-     * The body is too large
-     */
-    413: ProblemAnswer;
-    /**
-     * The URL is too long
-     */
-    414: ProblemAnswer;
-    /**
-     * The content type is not supported
-     */
-    415: ProblemAnswer;
-    /**
-     * Validation failed
-     */
-    422: ProblemAnswer;
-    /**
-     * No leader, node overloaded or behind, outcome unknown, or database unavailable
-     */
-    503: ProblemAnswer;
-};
-
-export type FreeClassicsError = FreeClassicsErrors[keyof FreeClassicsErrors];
-
-export type FreeClassicsResponses = {
-    /**
-     * The changed drinks
-     */
-    200: TiedClassicsAnswer;
-};
-
-export type FreeClassicsResponse = FreeClassicsResponses[keyof FreeClassicsResponses];
 
 export type SetClassicNoteData = {
     body: DrinkNoteRequest;
@@ -24545,82 +24061,6 @@ export type UndoKindsChangeResponses = {
 
 export type UndoKindsChangeResponse = UndoKindsChangeResponses[keyof UndoKindsChangeResponses];
 
-export type LinkIngredientData = {
-    body: IngredientLinkRequest;
-    path: {
-        /**
-         * Bar
-         *
-         * Id or slug of the bar.
-         */
-        bar: string;
-    };
-    query?: never;
-    url: '/api/v1/bars/{bar}/shelf/links';
-};
-
-export type LinkIngredientErrors = {
-    /**
-     * Malformed request or missing header
-     */
-    400: ProblemAnswer;
-    /**
-     * Not signed in
-     */
-    401: ProblemAnswer;
-    /**
-     * Not allowed
-     */
-    403: ProblemAnswer;
-    /**
-     * Not found, or not visible to you
-     */
-    404: ProblemAnswer;
-    /**
-     * The request body timed out
-     */
-    408: ProblemAnswer;
-    /**
-     * Conflict with the current state
-     */
-    409: ProblemAnswer;
-    /**
-     * The version is stale
-     */
-    412: ProblemAnswer;
-    /**
-     * The body is too large
-     */
-    413: ProblemAnswer;
-    /**
-     * The URL is too long
-     */
-    414: ProblemAnswer;
-    /**
-     * The content type is not supported
-     */
-    415: ProblemAnswer;
-    /**
-     * Validation failed
-     */
-    422: ProblemAnswer;
-    /**
-     * No leader, node overloaded or behind, outcome unknown, or database unavailable
-     */
-    503: ProblemAnswer;
-};
-
-export type LinkIngredientError = LinkIngredientErrors[keyof LinkIngredientErrors];
-
-export type LinkIngredientResponses = {
-    /**
-     * Linked
-     */
-    204: void;
-};
-
-export type LinkIngredientResponse = LinkIngredientResponses[keyof LinkIngredientResponses];
-
 export type ReadBottleListData = {
     /**
      * Text with a bottle on each line, CSV, JSON or a workbook. At most 300 bottles.
@@ -24740,73 +24180,6 @@ export type ReadBottleListResponses = {
 };
 
 export type ReadBottleListResponse = ReadBottleListResponses[keyof ReadBottleListResponses];
-
-export type ListShelfQuestionsData = {
-    body?: never;
-    headers?: {
-        /**
-         * Bitebyte-Min-Index
-         *
-         * Wait for this log index to be applied; 503 `node_behind` on timeout.
-         */
-        'BiteByte-Min-Index'?: string;
-    };
-    path: {
-        /**
-         * Bar
-         *
-         * Id or slug of the bar.
-         */
-        bar: string;
-    };
-    query?: {
-        /**
-         * Consistency
-         *
-         * `linearizable`: sees all confirmed writes. `session` (default when signed in): sees your own writes. `stale` (default otherwise): reads the node's local state.
-         */
-        consistency?: Consistency | null;
-    };
-    url: '/api/v1/bars/{bar}/shelf/questions';
-};
-
-export type ListShelfQuestionsErrors = {
-    /**
-     * Malformed request or missing header
-     */
-    400: ProblemAnswer;
-    /**
-     * Not signed in
-     */
-    401: ProblemAnswer;
-    /**
-     * Not found, or not visible to you
-     */
-    404: ProblemAnswer;
-    /**
-     * The URL is too long
-     */
-    414: ProblemAnswer;
-    /**
-     * Validation failed
-     */
-    422: ProblemAnswer;
-    /**
-     * No leader, node overloaded or behind, outcome unknown, or database unavailable
-     */
-    503: ProblemAnswer;
-};
-
-export type ListShelfQuestionsError = ListShelfQuestionsErrors[keyof ListShelfQuestionsErrors];
-
-export type ListShelfQuestionsResponses = {
-    /**
-     * The questions
-     */
-    200: LinkQuestionList;
-};
-
-export type ListShelfQuestionsResponse = ListShelfQuestionsResponses[keyof ListShelfQuestionsResponses];
 
 export type AcceptKindReviewData = {
     body?: never;
@@ -28856,89 +28229,6 @@ export type GetTabTransferQrResponses = {
 };
 
 export type GetTabTransferQrResponse = GetTabTransferQrResponses[keyof GetTabTransferQrResponses];
-
-export type AnswerThresholdOffersData = {
-    body: ThresholdChoicesRequest;
-    headers?: {
-        /**
-         * Bitebyte-Min-Index
-         *
-         * Wait for this log index to be applied; 503 `node_behind` on timeout.
-         */
-        'BiteByte-Min-Index'?: string;
-    };
-    path: {
-        /**
-         * Bar
-         *
-         * Id or slug of the bar.
-         */
-        bar: string;
-    };
-    query?: {
-        /**
-         * Consistency
-         *
-         * `linearizable`: sees all confirmed writes. `session` (default when signed in): sees your own writes. `stale` (default otherwise): reads the node's local state.
-         */
-        consistency?: Consistency | null;
-    };
-    url: '/api/v1/bars/{bar}/threshold-offers';
-};
-
-export type AnswerThresholdOffersErrors = {
-    /**
-     * Malformed request or missing header
-     */
-    400: ProblemAnswer;
-    /**
-     * Not signed in
-     */
-    401: ProblemAnswer;
-    /**
-     * Not allowed
-     */
-    403: ProblemAnswer;
-    /**
-     * Not found, or not visible to you
-     */
-    404: ProblemAnswer;
-    /**
-     * The request body timed out
-     */
-    408: ProblemAnswer;
-    /**
-     * The body is too large
-     */
-    413: ProblemAnswer;
-    /**
-     * The URL is too long
-     */
-    414: ProblemAnswer;
-    /**
-     * The content type is not supported
-     */
-    415: ProblemAnswer;
-    /**
-     * Validation failed
-     */
-    422: ProblemAnswer;
-    /**
-     * No leader, node overloaded or behind, outcome unknown, or database unavailable
-     */
-    503: ProblemAnswer;
-};
-
-export type AnswerThresholdOffersError = AnswerThresholdOffersErrors[keyof AnswerThresholdOffersErrors];
-
-export type AnswerThresholdOffersResponses = {
-    /**
-     * The other offers
-     */
-    200: ThresholdOfferList;
-};
-
-export type AnswerThresholdOffersResponse = AnswerThresholdOffersResponses[keyof AnswerThresholdOffersResponses];
 
 export type GetTillData = {
     body?: never;

@@ -34,7 +34,7 @@ export function useHabits() {
 /** Refetches the queries that depend on ingredients or drinks. */
 export function refreshMenuAndStock(queryClient: QueryClient): Promise<unknown> {
   return Promise.all(
-    ["menu", "stock", "drinks", "recipes", "bar", "any-brand", "shelf-questions"].map((queryKey) =>
+    ["menu", "stock", "drinks", "recipes", "bar"].map((queryKey) =>
       queryClient.invalidateQueries({ queryKey: [queryKey] }),
     ),
   );

@@ -18,7 +18,6 @@ from bitebyte.domain.orders.merging.commands import (
     MergeIngredient,
     RemoveIngredient,
 )
-from bitebyte.domain.orders.merging.pair import Link
 from bitebyte.service.bars.bars import Bars
 from bitebyte.service.inventory.ingredient_views import IngredientView, view_after, with_details
 from bitebyte.service.inventory.typed_quantities import TypedQuantity, convert_for
@@ -81,15 +80,10 @@ class IngredientMerges:
         self._bars = bars
 
     async def merge(
-        self,
-        caller: Caller,
-        ingredient_id: str,
-        into_id: str,
-        expected_version: int | None,
-        link: Link | None = None,
+        self, caller: Caller, ingredient_id: str, into_id: str, expected_version: int | None
     ) -> At[IngredientView]:
         """Returns the ingredient that is kept. Raises Denied as `MergeIngredient` is refused."""
-        done = await self._propose(caller, ingredient_id, into_id, expected_version, link)
+        done = await self._propose(caller, ingredient_id, into_id, expected_version)
         return await view_after(self._backend, done)
 
     async def remove(self, caller: Caller, ingredient_id: str, expected_version: int | None) -> int:
@@ -102,7 +96,6 @@ class IngredientMerges:
         ingredient_id: str,
         into_id: str | None,
         expected_version: int | None,
-        link: Link | None = None,
     ) -> At[Ingredient]:
         backend, uses = self._backend, self._backend.queries.ingredient_uses
         await backend.catch_up()
@@ -138,7 +131,6 @@ class IngredientMerges:
                 order_ids=await uses.order_ids(one, product_ids, at_ms, MERGED_ORDERS_MAX + 1),
                 aliases=aliases,
                 unchanged=unchanged,
-                link=link,
             )
             return await backend.propose(caller, merge)
 

@@ -7,10 +7,9 @@ import msgspec
 
 from bitebyte.classics.brands import recognise
 from bitebyte.classics.garnishes import GarnishMatcher, read_name
-from bitebyte.classics.library import library
 from bitebyte.classics.packs import BOTTLE
 from bitebyte.classics.produce import SQUEEZED_FROM, is_fresh
-from bitebyte.classics.shelf import is_in_stock, is_typical
+from bitebyte.classics.shelf import is_typical
 from bitebyte.classics.vocabulary import Words
 from bitebyte.domain.inventory.batch_recipe import ids_within
 from bitebyte.domain.menu.choices import Groups
@@ -23,7 +22,7 @@ from bitebyte.read_models.drink_labels import (
     gaps_on_menu,
     label_as_chosen,
 )
-from bitebyte.read_models.garnishes import Garnishes, GarnishReader, garnish_ids
+from bitebyte.read_models.garnishes import Garnishes, garnish_ids
 from bitebyte.read_models.mentions import Mentions
 from bitebyte.service.inventory.ingredient_views import IngredientView
 from bitebyte.service.inventory.suggested_packs import is_produce
@@ -36,7 +35,6 @@ from bitebyte.service.menu.text_readers import active_mentions, text_readers
 class AllergenCheck(msgspec.Struct, frozen=True):
     """The library's suggestion for one ingredient."""
 
-    kept: IngredientView
     abv_permille: int | None
     typical_allergens: tuple[str, ...] | None = None
     """None if brands differ, or if the ingredient may be another product than its kind."""
@@ -71,16 +69,6 @@ class DrinkGaps(NamedTuple):
     """Allergy filters hide the drink until these are answered."""
 
 
-class AllergenQuestions(msgspec.Struct, frozen=True):
-    ingredients: tuple[AllergenCheck, ...] = ()
-    garnishes: tuple[GarnishCheck, ...] = ()
-    hidden_count: int = 0
-    """The number of drinks that allergy filters hide until these are answered."""
-    of_classics: dict[str, GarnishCheck] = {}
-    """The questions that adding a classic would raise, by the English name of its garnish."""
-    mentions: tuple[MentionCheck, ...] = ()
-
-
 def allergen_check(view: IngredientView, abv_permille: int | None) -> AllergenCheck:
     """Returns the suggestion for the ingredient at this strength, which may not be stored yet:
     ginger beer is the soft drink only at 0%."""
@@ -91,36 +79,16 @@ def allergen_check(view: IngredientView, abv_permille: int | None) -> AllergenCh
         # As a liquid, `Pear` may well be a brandy, but `Egg yolk` is still egg.
         is_food = view.ingredient.base_unit != "ul" or allergens == ("eggs",)
         if is_food and not abv_permille and is_produce(name):
-            return AllergenCheck(view, 0, allergens, has_label=False)
-        return AllergenCheck(view, abv_permille)
+            return AllergenCheck(0, allergens, has_label=False)
+        return AllergenCheck(abv_permille)
     pack = view.own_pack
     has_label = not is_fresh(named.kind, name, pack.unit if pack else "")
     may_have_sulphites = named.kind.name in SQUEEZED_FROM and pack and pack.unit == BOTTLE
     if may_have_sulphites:
-        return AllergenCheck(view, abv_permille)
+        return AllergenCheck(abv_permille)
     if has_label and not is_typical(view.ingredient, view.contents, abv_permille):
-        return AllergenCheck(view, abv_permille)
-    return AllergenCheck(view, abv_permille, named.kind.allergens, has_label)
-
-
-def unchecked(
-    ingredients: Iterable[IngredientView], needed_ids: Collection[str] = ()
-) -> list[AllergenCheck]:
-    """Returns the bought ingredients that are in stock or needed, and have no allergen declaration.
-    An empty bottle counts beside another of its kind until it is replaced: labels cover both."""
-    ingredients = list(ingredients)
-    stocked = [
-        view for view in ingredients if is_in_stock(view.ingredient) and not view.is_replaced
-    ]
-    asked_ids = {view.ingredient.id for view in stocked}.union(needed_ids)
-    for view in stocked:
-        if view.kind is not None and view.ingredient.id not in view.kind.kept_ids:
-            asked_ids.update(view.kind.poured_ids)
-    return [
-        allergen_check(view, view.abv_permille)
-        for view in ingredients
-        if view.house_made is None and view.ingredient.id in asked_ids and view.allergens is None
-    ]
+        return AllergenCheck(abv_permille)
+    return AllergenCheck(abv_permille, named.kind.allergens, has_label)
 
 
 class LabelCheck(NamedTuple):
@@ -171,7 +139,8 @@ def drink_gaps(
     batches = {
         view.ingredient.id: view.house_made.recipe for view in ingredients if view.house_made
     }
-    read_any = _read_any_garnish(ingredients)
+    # Labels do not match an ingredient that has only a name, but it must not be added twice.
+    read_any = GarnishMatcher((view.ingredient for view in ingredients), contents).read
     for drink in drinks:
         (ids, unknown), mention, is_doubted = labels[drink.product.id]
         new = dict[str | Words, GarnishCheck]()
@@ -183,48 +152,6 @@ def drink_gaps(
         ids = ids_within(batches, ids) - batches.keys()
         undeclared = {key for key in ids if key not in contents or contents[key].allergens is None}
         yield DrinkGaps(drink, undeclared, new, mention, bool(undeclared or new) or is_doubted)
-
-
-def _read_any_garnish(ingredients: Collection[IngredientView]) -> GarnishReader:
-    """Labels do not match an ingredient that has only a name, but it must not be added twice."""
-    contents = {view.ingredient.id: view.contents for view in ingredients if view.contents}
-    return GarnishMatcher((view.ingredient for view in ingredients), contents).read
-
-
-def allergen_questions(
-    ingredients: Collection[IngredientView],
-    drinks: Iterable[SoldProduct],
-    read_garnish: GarnishReader,
-    labels: Mapping[str, LabelCheck],
-) -> AllergenQuestions:
-    """Asks about the stock, and about all else that the label of an available drink lacks, such as
-    a substitute that has run out. Each garnish is asked once, however the drinks spell it."""
-    needed_ids, garnishes = set[str](), dict[str | Words, GarnishCheck]()
-    lacking, mentions = list[set[str | Words]](), list[MentionCheck]()
-    for drink, ids, new, mention, _ in drink_gaps(ingredients, drinks, labels):
-        if mention:
-            mentions.append(mention)
-        lacking.append({*ids, *new})
-        garnishes = new | garnishes
-        if drink.servings.is_makeable:
-            needed_ids |= ids
-    read_any = _read_any_garnish(ingredients)
-    checks = unchecked(ingredients, needed_ids)
-    asked = {*garnishes, *(check.kept.ingredient.id for check in checks)}
-    of_classics = {
-        garnish.name: garnish_check(garnish.name)
-        for text in {classic.garnish for classic in library().classics.values()}
-        for garnish in read_garnish(text)
-        if garnish.plain_allergens is None and garnish.kind not in garnishes
-        if not garnish_ids((garnish, *read_any(text)))
-    }
-    return AllergenQuestions(
-        tuple(checks),
-        tuple(sorted(garnishes.values(), key=lambda check: check.name)),
-        sum(not asked.isdisjoint(gaps) for gaps in lacking),
-        of_classics,
-        tuple(mentions),
-    )
 
 
 def garnish_check(name: str) -> GarnishCheck:

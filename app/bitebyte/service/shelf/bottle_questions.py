@@ -1,8 +1,8 @@
-"""Finds the one question about each bottle, which settles its kind, strength and allergens."""
+"""Finds the one question about each bottle or garnish: its kind, strength and allergens."""
 
 from collections import defaultdict
 from collections.abc import Collection, Iterable, Iterator, Mapping
-from typing import Literal, NamedTuple
+from typing import Final, Literal, NamedTuple
 
 from msgspec.structs import replace
 
@@ -11,12 +11,15 @@ from bitebyte.classics.library import Kind, library
 from bitebyte.classics.product_names import default_abv
 from bitebyte.classics.shelf import is_in_stock, matched_name
 from bitebyte.classics.usual_allergens import is_known_word_for_word, usual_allergens
+from bitebyte.classics.vocabulary import vocabulary
 from bitebyte.domain.inventory.fruit import FRUIT_OF_KIND
 from bitebyte.service.inventory.bottle_kinds import library_kind
-from bitebyte.service.inventory.ingredient_views import IngredientView
+from bitebyte.service.inventory.ingredient_views import IngredientView, unsaved_ingredient
 from bitebyte.service.inventory.resolver import Resolver
-from bitebyte.service.shelf.allergen_check import allergen_check
-from bitebyte.service.shelf.shelf_questions import OFFERS_MAX, is_measured_alike
+from bitebyte.service.shelf.allergen_check import GarnishCheck, allergen_check
+
+_OFFERS_MAX: Final = 3
+"""The most bottles to offer for one name, and names for one bottle."""
 
 
 class Offer(NamedTuple):
@@ -41,13 +44,14 @@ class UsualLabel(NamedTuple):
 
 class BottleQuestion(NamedTuple):
     view: IngredientView
-    kind: str
-    """Its kind, or the likeliest one if `asks_kind`, or ""."""
-    asks_kind: bool
+    """It has no id if it is a garnish that is none of the bar's ingredients yet."""
     label: UsualLabel
-    offers: tuple[Offer, ...]
     hidden_ids: frozenset[str]
     """The drinks that a filter hides, or would hide once on sale, until its label is declared."""
+    kind: str = ""
+    """Its kind, or the likeliest one if `asks_kind`."""
+    asks_kind: bool = False
+    offers: tuple[Offer, ...] = ()
 
     @property
     def asks_label(self) -> bool:
@@ -98,23 +102,33 @@ def bottle_questions(
     offers: Mapping[str, Collection[Offer]],
     hidden: Mapping[str, Collection[str]],
 ) -> Iterator[BottleQuestion]:
-    """Yields a question for each owned bottle that has no kind, has an offer, or keeps a drink's
-    label incomplete. `offers` and the `hidden` drinks are by ingredient id."""
+    """Yields a question for each ingredient that keeps a drink's label incomplete, and each owned
+    bottle that has no kind or has an offer. `offers` and the `hidden` drinks are by its id."""
     for key, view in resolver.by_id.items():
-        if not is_owned(view) or view.house_made:
-            continue
-        asks_kind = _lacks_kind(resolver, view)
-        if asks_kind or key in offers or key in hidden:
+        asks_kind = _is_placeable(resolver, view) and _lacks_kind(resolver, view)
+        if not view.house_made and (asks_kind or key in offers or key in hidden):
             best = sorted(offers.get(key, ()), key=lambda offer: -len(offer.drink_ids))
             likely = _likely_kind(view) if asks_kind else None
             yield BottleQuestion(
                 view,
+                usual_label(view, likely),
+                frozenset(hidden.get(key, ())),
                 likely.kind.name if likely else resolver.kinds.kind_of(view),
                 asks_kind,
-                usual_label(view, likely),
-                tuple(best[:OFFERS_MAX]),
-                frozenset(hidden.get(key, ())),
+                tuple(best[:_OFFERS_MAX]),
             )
+
+
+def garnish_question(garnish: GarnishCheck, hidden_ids: Iterable[str]) -> BottleQuestion:
+    view = IngredientView(unsaved_ingredient("", "", garnish.name, garnish.unit), None)
+    abv, allergens = garnish.abv_permille, garnish.typical_allergens
+    label = UsualLabel(abv, bool(abv), allergens, has_label=True, is_guess=False)
+    return BottleQuestion(view, label, frozenset(hidden_ids))
+
+
+def _is_placeable(resolver: Resolver, view: IngredientView) -> bool:
+    """Returns whether to ask what a bottle counts as. The review decides that for older ones."""
+    return is_owned(view) and view.ingredient.id not in resolver.kinds.held
 
 
 def _likely_kind(view: IngredientView) -> KindMatch | None:
@@ -150,14 +164,14 @@ def find_offers(
             offers[source.ingredient.id].append(Offer("made_from", named, frozenset(drink_ids)))
             continue
         bottles = [x for x in resolver.likely(named.ingredient.name) if _may_be(resolver, x, named)]
-        for bottle in bottles[:OFFERS_MAX]:
+        for bottle in bottles[:_OFFERS_MAX]:
             offers[bottle.ingredient.id].append(Offer("counts_as", named, frozenset(drink_ids)))
     return offers
 
 
 def _may_be(resolver: Resolver, bottle: IngredientView, named: IngredientView) -> bool:
     """Returns whether the bottle may be the very thing. Making do with another is no question."""
-    if not is_owned(bottle) or not is_measured_alike(named.ingredient, bottle.ingredient):
+    if not (_is_placeable(resolver, bottle) and _is_measured_alike(named, bottle)):
         return False
     kinds, typed = resolver.kinds, named.name
     if typed.is_family or bottle in resolver.close_products(typed.text):
@@ -167,6 +181,14 @@ def _may_be(resolver: Resolver, bottle: IngredientView, named: IngredientView) -
         asked, read = library().kinds.get(typed.product.kind), bottle.name.recognition
         return not (asked and read.match is None and asked in read.candidates) or asked.is_common
     return not kinds.is_home and typed.product.plain_kind == kinds.kind_of(bottle)
+
+
+def _is_measured_alike(view: IngredientView, other: IngredientView) -> bool:
+    """Recipes keep their amounts, so one piece of `lime wedge` must not become a whole lime."""
+    both = (view, other)
+    cuts = {x.name.product.words.union((x.ingredient.unit,)) & vocabulary().cuts for x in both}
+    base_unit = view.ingredient.base_unit
+    return base_unit == other.ingredient.base_unit and (base_unit != "mpc" or len(cuts) == 1)
 
 
 def _made_from(resolver: Resolver, named: IngredientView) -> Iterator[IngredientView]:

@@ -1,4 +1,4 @@
-"""Counts as: changes which recipes a bottle is poured for, with Undo."""
+"""Saves what an owner says about bottles, such as what they count as, with Undo."""
 
 import asyncio
 from collections.abc import Callable, Sequence
@@ -23,6 +23,7 @@ from bitebyte.service.kernel.preconditions import until_unchanged, watch
 from bitebyte.service.kernel.reads import Consistency, ReadIntent
 from bitebyte.service.kernel.request_hashes import request_hash
 from bitebyte.service.kernel.staff_idempotency import StaffRequest, already_done, staff_request
+from bitebyte.service.shelf.bottle_answers import BottleAnswer, plan_answers
 from bitebyte.service.shelf.counts_as_plan import CountsAsMode, plan_counts_as
 from bitebyte.service.shelf.kind_review import plan_review
 
@@ -58,15 +59,22 @@ class KindChanges:
             return plan_counts_as(resolver, products, bottle, name, mode)
 
         typed = ("counts_as", ingredient_id, name, mode)
-        return await self.apply(caller, bar_ref, plan, typed, idempotency_key=idempotency_key)
+        return await self._apply(caller, bar_ref, plan, typed, idempotency_key=idempotency_key)
 
     async def accept_review(self, caller: Caller, bar_ref: str, *, idempotency_key: str) -> int:
         def plan(resolver: Resolver, products: Sequence[Product]) -> KindsChange:
             return plan_review(resolver.kinds, products)
 
-        return await self.apply(caller, bar_ref, plan, "review", idempotency_key=idempotency_key)
+        return await self._apply(caller, bar_ref, plan, "review", idempotency_key=idempotency_key)
 
-    async def apply(
+    async def answer(
+        self, caller: Caller, bar_ref: str, answers: Sequence[BottleAnswer], *, idempotency_key: str
+    ) -> int:
+        """Saves all of these answers to To check, or none. Also raises as `plan_answers` does."""
+        plan, typed = partial(plan_answers, answers=answers), ("answers", tuple(answers))
+        return await self._apply(caller, bar_ref, plan, typed, idempotency_key=idempotency_key)
+
+    async def _apply(
         self, caller: Caller, bar_ref: str, plan: Plan, typed: object, *, idempotency_key: str
     ) -> int:
         """Proposes the planned change, and plans again if the kinds or the menu have changed

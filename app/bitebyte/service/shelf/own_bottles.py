@@ -101,6 +101,8 @@ class Listed(msgspec.Struct, frozen=True):
     candidates: tuple[Ingredient, ...] = ()
     """The ingredients that a new one may duplicate."""
     abv_is_estimate: bool = False
+    heading_kind: Kind | None = None
+    """The kind that its heading suggests, if it has none. Only the host can confirm that."""
 
     @property
     def usual_abv_permille(self) -> int | None:
@@ -277,6 +279,7 @@ def _preview(
                 is_fresh_food,
                 candidates,
                 is_usual,
+                None if named or match else _heading_kind(bottle),
             )
         )
     untracked = (row.bottle for row in bottles if not row.is_tracked)
@@ -359,31 +362,43 @@ def _with_category(bottle: ListedBottle, resolver: Resolver, *, is_heading: bool
     than the name alone: `Captain Morgan's` and `Spiced Rum`, or `Bulleit` and `Rye`."""
     found = identify(bottle.name, bottle.abv_permille)
     own = found.kind if found else kind_despite_remarks(bottle.name)
-    head, bracket, remark = bottle.name.partition(" (")
     # The bar's oranges say nothing about an `Orange` under Bitters.
     is_stocked = resolver.stocked_as(bottle.name) and (own is None or own.abv_permille)
-    for category in () if is_stocked else filter(None, bottle.categories):
+    for name, kind in () if is_stocked else _completions(bottle):
+        if kind is not own and (not is_heading or _is_under(bottle.name, own, name)):
+            return msgspec.structs.replace(bottle, name=printable(name))
+    return bottle
+
+
+def _completions(bottle: ListedBottle) -> Iterator[tuple[str, Kind]]:
+    """Yields the name with each category that gives it a kind, and that kind."""
+    head, bracket, remark = bottle.name.partition(" (")
+    for category in filter(None, bottle.categories):
         noun = _PLURAL.sub("", category.partition(" (")[0].replace("kies", "ky"))
         name = f"{head} {noun}{bracket}{remark}"
         kind = _listed_kind(name, bottle.abv_permille) if len(name) <= NAME_LENGTH_MAX else None
-        if kind is None or kind.is_heading or kind is own:
-            continue
-        if not is_heading or _is_under(bottle.name, own, name):
-            return msgspec.structs.replace(bottle, name=printable(name))
-    return bottle
+        if kind and not kind.is_heading:
+            yield name, kind
+
+
+def _heading_kind(bottle: ListedBottle) -> Kind | None:
+    kinds = (kind for _, kind in _completions(bottle))
+    return None if ends_in_plural_flavour(bottle.name) else next(kinds, None)
 
 
 def _is_under(name: str, own: Kind | None, completed: str) -> bool:
     """A list may go on with other things below a heading. So a known name takes only another style
     from it (`Bulleit` under Rye), or becomes its flavour (`Orange` under Bitters). Fruit under a
-    spirit, or in the plural, stays fruit."""
+    spirit, or in the plural, stays fruit. An unknown name is completed only to one that the
+    catalogue knows word for word (`Dolin` under Dry vermouth)."""
     product = typed_name(completed).product
     if own and own.abv_permille:
         family = vocabulary().families.get(own.name)
         return family is not None and product.kind in family.kinds
     kind = library().kinds.get(product.plain_kind)
     is_flavour = kind is not None and (kind.group != "spirits" or kind.name.endswith("bitters"))
-    return not ends_in_plural_flavour(name) and (own is None or is_flavour)
+    is_known = kind is not None or recognise(completed).is_exact
+    return not ends_in_plural_flavour(name) and (is_flavour if own else is_known)
 
 
 def _without_doubtful_abv(bottle: ListedBottle) -> ListedBottle:

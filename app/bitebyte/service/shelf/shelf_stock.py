@@ -1,12 +1,11 @@
 """Groups a bar's ingredients by kind, which is how the shelf page and the classics see them."""
 
-from collections.abc import Collection, Iterable, Sequence
+from collections.abc import Collection, Sequence
 
-from bitebyte.classics.library import Kind, library
+from bitebyte.classics.library import library
 from bitebyte.classics.shelf import classic_named, is_counted
 from bitebyte.domain.bars.bar import Bar
 from bitebyte.domain.inventory.fruit import FRUIT_OF_KIND
-from bitebyte.domain.inventory.ingredient import Ingredient
 from bitebyte.domain.menu.product import ProductStatus
 from bitebyte.service.inventory.bottle_kinds import is_counted_whole, library_kind
 from bitebyte.service.inventory.ingredient_views import IngredientView, ingredient_views, views_for
@@ -16,7 +15,6 @@ from bitebyte.service.inventory.stock_levels import juice_per_piece
 from bitebyte.service.kernel.bar_state import BarState
 from bitebyte.service.kernel.catalogue import bar_settings
 from bitebyte.service.menu.products import SoldProduct, sold_products
-from bitebyte.service.shelf.allergen_check import unchecked
 
 
 class Stocked:
@@ -40,13 +38,9 @@ class Stocked:
         """The products that are named like a classic, by the classic's name."""
         self.kinds = dict[str, list[IngredientView]]()
         """Ingredients by the name of their kind, whether in stock or not."""
-        self.questions = list[tuple[Ingredient, Kind]]()
-        """The ingredients that may be of a kind. None is used until its ABV is declared."""
         for view in views:
             if (found := library_kind(view)) and found.is_certain:
                 self.kinds.setdefault(found.kind.name, []).append(view)
-            elif found:
-                self.questions.append((view.ingredient, found.kind))
         known = library().kinds
         self.squeezed = {
             name: view
@@ -58,14 +52,6 @@ class Stocked:
         }
         """The counted fruit that is squeezed for a juice, by its kind. It is in `kinds` twice."""
         self.kinds |= {name: [view] for name, view in self.squeezed.items()}
-
-    def is_tracked(self, kind: Kind) -> bool:
-        """Returns whether the kind goes by its quantity, so that a tick never makes the bar sell
-        what it does not have. That includes a tracked ingredient that only may be of the kind: an
-        untracked duplicate would keep selling after it runs out."""
-        own = [view.ingredient for view in self.kinds.get(kind.name, ())]
-        doubtful = (row for row, asked in self.questions if asked.name == kind.name)
-        return any(map(is_counted, own or doubtful))
 
 
 def stocked_bottles(state: BarState) -> Stocked:
@@ -81,9 +67,3 @@ def stocked_bottles(state: BarState) -> Stocked:
 def stocked_shelf(state: BarState) -> Stocked:
     shelf = state.view(stocked_bottles)
     return Stocked(shelf.bar, shelf.views, shelf.recognised, state.view(sold_products))
-
-
-def suggested_allergens(kind: Kind, views: Iterable[IngredientView]) -> tuple[str, ...] | None:
-    """Returns the kind's allergens, or None if an undeclared bottle may be another product."""
-    is_known = all(check.typical_allergens is not None for check in unchecked(views))
-    return kind.allergens if is_known else None

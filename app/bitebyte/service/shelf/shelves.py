@@ -16,6 +16,7 @@ from bitebyte.classics.drafts import VolumeUnit
 from bitebyte.classics.library import Kind, library
 from bitebyte.classics.shelf import Match, typical_label
 from bitebyte.domain.kernel.languages import LANGUAGES, Language
+from bitebyte.domain.kernel.roster import CLUSTER_KEY
 from bitebyte.domain.menu.lacking import lacking_lines
 from bitebyte.domain.menu.product import Product
 from bitebyte.files.menus.classic_drinks import menu_of, poured_draft
@@ -24,7 +25,9 @@ from bitebyte.service.bars.bars import Bars
 from bitebyte.service.inventory.bottle_kinds import library_kind
 from bitebyte.service.inventory.ingredient_views import IngredientView
 from bitebyte.service.inventory.ingredients import Inventory
+from bitebyte.service.inventory.kind_storage import read_kinds
 from bitebyte.service.inventory.purchases import Purchase, Purchases
+from bitebyte.service.inventory.recognised_kinds import RecognisedKinds
 from bitebyte.service.inventory.resolver import read_resolver
 from bitebyte.service.inventory.typed_prices import read_price
 from bitebyte.service.kernel.backend import Backend
@@ -35,16 +38,11 @@ from bitebyte.service.kernel.reads import At, ReadIntent
 from bitebyte.service.menu.branding import BarLooks
 from bitebyte.service.menu.menu_imports import MenuImports
 from bitebyte.service.menu.prices import is_party
-from bitebyte.service.menu.text_readers import text_readers
 from bitebyte.service.menu.translations import Translations
-from bitebyte.service.shelf.allergen_check import (
-    AllergenQuestions,
-    allergen_check,
-    allergen_questions,
-    label_checks,
-)
+from bitebyte.service.shelf.allergen_check import allergen_check
 from bitebyte.service.shelf.classic_recipes import ClassicRecipes
 from bitebyte.service.shelf.classic_translations import translated_texts
+from bitebyte.service.shelf.question_ranking import RankedQuestions, open_questions
 from bitebyte.service.shelf.shelf_search import ShelfSearch, search_shelf
 from bitebyte.service.shelf.shelf_stock import Stocked, stocked_bottles, stocked_shelf
 
@@ -58,13 +56,12 @@ class ShelfOutlook(msgspec.Struct, frozen=True):
     missing: Mapping[str, list[str]]
     """The kinds or bottles that it lacks, by the bar's own recipe if there is one."""
     purchases: Sequence[Purchase]
-    allergens: AllergenQuestions
 
 
 @dataclass(frozen=True)
 class Shelves:
-    """All methods are for owners, and raise Denied `bar_not_found`, `owner_required` or
-    `validation_failed`."""
+    """All methods but `kinds` are for owners. They raise Denied `bar_not_found`, `owner_required`
+    or `validation_failed`."""
 
     _backend: Backend
     _bars: Bars
@@ -77,6 +74,18 @@ class Shelves:
         """Matches the classics against the shelf."""
         bar = (await self._bars.find_as_owner(caller, bar_ref, intent)).value
         return await self._backend.views.read(bar.id, shelf_outlook)
+
+    async def questions(
+        self, caller: Caller, bar_ref: str, intent: ReadIntent
+    ) -> At[RankedQuestions]:
+        bar = (await self._bars.find_as_owner(caller, bar_ref, intent)).value
+        cluster = (await self._backend.rows([CLUSTER_KEY])).values()
+        return await self._backend.views.read(bar.id, open_questions, tuple(cluster))
+
+    async def kinds(self, caller: Caller, bar_ref: str, intent: ReadIntent) -> At[RecognisedKinds]:
+        bar = (await self._bars.find_as_staff(caller, bar_ref, intent)).value
+        index = await self._backend.settle(intent)
+        return At(await read_kinds(self._backend, bar), index)
 
     async def search(
         self, caller: Caller, bar_ref: str, intent: ReadIntent, text: str
@@ -198,7 +207,7 @@ def _has_products(state: BarState) -> bool:
 
 
 def shelf_outlook(state: BarState) -> ShelfOutlook:
-    stocked, readers = state.view(stocked_shelf), state.view(text_readers)
+    stocked = state.view(stocked_shelf)
     recipes, classics = ClassicRecipes(stocked), library().classics
     matches = list(map(recipes.match, classics.values()))
     lacking = {name: recipes.lacking(classic) for name, classic in classics.items()}
@@ -215,9 +224,6 @@ def shelf_outlook(state: BarState) -> ShelfOutlook:
             for name in lacking
         },
         [purchase for purchase in purchases.ranked(lacking) if purchase.name in library().kinds],
-        allergen_questions(
-            stocked.views, stocked.drinks, readers.read_garnish, state.view(label_checks)
-        ),
     )
 
 

@@ -237,11 +237,6 @@ def merge(_: Turn) -> Call:
     return Call(partial(model.merge_spare), {"into_id": "{goods}"}, "spare")
 
 
-@move("link_ingredient")
-def repair_duplicate(_: Turn) -> Call:
-    return Call(partial(model.merge_spare), {"ingredient_id": "{spare}", "use_id": "{goods}"})
-
-
 @move("add_to_shelf")
 def count_by_kind(turn: Turn) -> Call:
     bottles = turn.random.randint(1, 2)

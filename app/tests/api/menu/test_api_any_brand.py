@@ -221,7 +221,7 @@ async def test_export_keeps_the_kind(http: Http, file_format: str) -> None:
         assert (await bar.http.send("GET", f"{bar.path}/{path}")).content == exported
 
 
-async def test_classic_that_names_its_bottles_is_freed_only_on_request(http: Http) -> None:
+async def test_drinks_that_name_an_empty_bottle_take_another_only_on_request(http: Http) -> None:
     host = await new_host(http)
     await host.buy("Larios")
     for name in ("Gin and Tonic", "House special"):
@@ -229,13 +229,12 @@ async def test_classic_that_names_its_bottles_is_freed_only_on_request(http: Htt
     await host.set_level("Larios", "0")
     await host.buy("Roku", kinds=("Tonic water",))
     assert not await host.can_make("Gin and Tonic")
-    path = f"{host.path}/classics/kinds"
-    assert (
-        await host.http.get(path) == await host.send("POST", path) == {"drinks": ["Gin and Tonic"]}
-    )
-    assert await host.http.get(path) == {"drinks": []}
+    roku = (await host.listed("ingredients"))["Roku"]["id"]
+    body = {"ingredient_id": roku, "name": "Larios", "mode": "stand_in"}
+    path, key = f"{host.path}/shelf/counts-as", {"Idempotency-Key": "any-gin"}
+    assert (await host.http.send("POST", path, body, headers=key)).is_success
     assert await host.can_make("Gin and Tonic")
-    assert not await host.can_make("House special")
+    assert await host.can_make("House special")
 
 
 async def test_shelf_names_new_ingredients_and_gives_a_classics_recipe(http: Http) -> None:
@@ -275,20 +274,6 @@ async def test_close_relative_takes_over_from_a_kind_that_ran_out(http: Http) ->
         assert await host.can_make("Manhattan")
         await host.serve(await host.order("Manhattan"))
         assert int(await host.on_hand(new)) < 700
-
-
-async def test_freed_classics_pour_the_same_bottles_as_before(http: Http) -> None:
-    host = await new_host(http)
-    await host.buy("Larios")
-    await host.buy("Roku")
-    for name in ("Negroni", "Gin and Tonic"):
-        await host.add_drink(name, {"ingredient": "Roku", "amount": "5 cl"})
-    negroni = f"/products/{(await host.listed('products'))['Negroni']['id']}"
-    await host.send("PATCH", negroni, {"recipe": [{"ingredient": "Larios", "amount": "3 cl"}]})
-    assert await host.send("POST", f"{host.path}/classics/kinds") == {"drinks": ["Gin and Tonic"]}
-    for name in ("Negroni", "Gin and Tonic"):
-        await host.serve(await host.order(name))
-    assert (await host.on_hand("Larios"), await host.on_hand("Roku")) == ("670", "650")
 
 
 async def test_replaced_bottle_leaves_labels_alerts_and_lists_until_restocked(http: Http) -> None:
@@ -339,8 +324,7 @@ async def test_loosely_named_lines_use_the_stock_that_fits(http: Http) -> None:
         "640",
         "258.75",
     )
-    shelf = await host.http.get(f"{host.path}/shelf")
-    assert [bottle["name"] for bottle in shelf["unchecked"]] == ["Rye whiskey"]
+    assert list(await host.shelf.undeclared()) == ["Rye whiskey"]
 
 
 @pytest.mark.parametrize("checked", [[], ["gin"]])
@@ -377,7 +361,7 @@ async def test_classic_is_added_with_a_bottle_named_in_lower_case(http: Http) ->
     assert await host.can_make("Sidecar")
 
 
-async def test_shelf_asks_about_an_empty_bottle_that_is_still_on_labels(http: Http) -> None:
+async def test_to_check_asks_about_an_empty_bottle_that_is_still_on_labels(http: Http) -> None:
     host = await new_host(http)
     await host.buy("Larios", "Campari")
     await host.add_drink("Neat", {"ingredient": "gin", "amount": "5 cl"})
@@ -386,8 +370,7 @@ async def test_shelf_asks_about_an_empty_bottle_that_is_still_on_labels(http: Ht
     await host.shelf.add(stronger)
     for name in ("Larios", "Campari"):
         await host.set_level(name, "0")
-    shelf = await host.http.get(f"{host.path}/shelf")
-    assert {bottle["name"] for bottle in shelf["unchecked"]} == {"Larios", "Roku"}
+    assert (await host.shelf.undeclared()).keys() == {"Larios", "Roku"}
 
 
 async def test_maker_of_several_kinds_is_a_bottles_own_name(http: Http) -> None:

@@ -98,12 +98,9 @@ class Bottle:
 
     async def confirm_allergens(self) -> None:
         """Answers as the To check list does."""
-        shelf = await self.home.owner.get(f"{self.home.path}/shelf", params=LATEST)
-        asked = next((row for row in shelf["unchecked"] if row["name"] == self.name), None)
-        if asked is None:
+        if (asked := (await self.home.undeclared()).get(self.name)) is None:
             return
-        abv = asked["abv_permille"] or asked["typical_abv_permille"]
-        mark = asked.get("abv_is_estimate")
+        abv, mark = asked["abv_permille"], asked["abv_is_estimate"]
         await declare(self.home, self.name, abv_permille=abv, abv_is_estimate=mark)
         self._estimate()
 

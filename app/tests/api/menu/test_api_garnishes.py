@@ -15,10 +15,11 @@ async def patch(owner: Http, path: str, **body: Any) -> None:
 
 
 async def questions(owner: Http, bar: str) -> tuple[int, list[str], list[str]]:
-    shelf = await owner.get(f"{bar}/shelf{FRESH}")
-    ingredients = [item["name"] for item in shelf["unchecked"]]
-    garnishes = [item["name"].lower() for item in shelf["unchecked_garnishes"]]
-    return shelf["hidden_drink_count"], ingredients, garnishes
+    asked = await Home(owner, bar).undeclared()
+    ingredients = [name for name, item in asked.items() if item["ingredient_id"]]
+    garnishes = [name.lower() for name, item in asked.items() if not item["ingredient_id"]]
+    listed = await owner.get(f"{bar}/shelf/to-check{FRESH}")
+    return listed["hidden_drink_count"], ingredients, garnishes
 
 
 def label(shown: Any) -> list[str] | None:
@@ -73,12 +74,11 @@ async def test_the_shelfs_cherry_counts_for_a_classic_whose_recipe_lacks_it(
     body = {"name": f"Home {new_number()}", "currency": "EUR", "timezone": "UTC", "kind": "home"}
     bar = f"/bars/{(await owner.post('/bars', body))['slug']}"
     await Home(owner, bar).select("Gin", "Maraschino liqueur", "Lemon juice", "Violet liqueur")
-    shelf = await owner.get(f"{bar}/shelf{FRESH}")
-    for item in shelf["unchecked"]:
-        await declare(owner, item["ingredient_id"], item["abv_permille"], [])
-    aviation = next(classic for classic in shelf["classics"] if classic["id"] == "Aviation")
-    assert aviation["unchecked_garnish"]["typical_allergens"] == ["sulphites"]
     await owner.post(f"{bar}/classics", {"drinks": [{"id": "Aviation", "price": "0"}]}, status=200)
+    asked = await Home(owner, bar).undeclared()
+    assert asked.pop("Maraschino cherry")["typical_allergens"] == ["sulphites"]
+    for item in asked.values():
+        await declare(owner, item["ingredient_id"], item["abv_permille"], [])
     assert await questions(owner, bar) == (1, [], ["maraschino cherry"])
     await Home(owner, bar).select("Maraschino cherry")
     await Home(owner, bar).confirm_labels("Maraschino cherry")

@@ -2,6 +2,7 @@
 
 import pytest
 from api_scene import new_number, open_bar
+from home_bar import Home
 from menu_steps import declare
 
 FRESH = "?consistency=linearizable"
@@ -30,7 +31,7 @@ async def patch(owner, path, **body):
 
 
 async def questions(owner, bar):
-    return (await owner.get(f"{bar}/shelf{FRESH}")).get("unchecked_mentions", [])
+    return await Home(owner, bar).questions("mention")
 
 
 async def hidden_count(owner, bar):
@@ -153,4 +154,8 @@ async def test_no_pasted_or_imported_drink_looks_harmless(scene, way_in):
     assert listed["Spring Fizz"] == (False, False)
     assert not listed["Storm Cloud"][0]
     assert listed["Green Rim"] == (True, False)
+    home = Home(owner, bar)  # To check asks about a drink once it is on sale.
+    await home.add(
+        *({"ingredient_id": x["id"]} for x in (await home.by_name("ingredients")).values())
+    )
     assert {"Spring Fizz", "Green Rim"} <= {x["name"] for x in await questions(owner, bar)}

@@ -205,7 +205,7 @@ async def test_size_pours_what_it_measures_as_the_form_showed(
     await pub.owner.post(f"{pub.path}/products", {"name": "New", "section": "Bar", **drink})
     assert await poured_by_last_size(pub, "New") == poured
     asked = await pub.owner.get(f"{pub.path}/shelf/to-check?consistency=linearizable")
-    assert any(item["type"] == "sizes" for item in asked["items"]) == is_asked
+    assert any(item["type"] == "size" for item in asked["items"]) == is_asked
 
 
 @pytest.mark.parametrize("has_sizes", [False, True])

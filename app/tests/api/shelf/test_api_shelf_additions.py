@@ -276,10 +276,10 @@ async def test_an_unread_line_needs_the_ingredient_that_it_ends_in(home: Home) -
 
 LISTS = {
     "Gin⏎: - Roku⏎  - Barr Hill⏎⏎Books⏎: - Codex": "Roku=Gin; Barr Hill Gin=Gin; Codex=None",
-    "- Gins⏎  - Acme⏎- Rye⏎  - Bulleit⏎- Norte": (
-        "Acme Gin=Gin; Bulleit Rye=Rye whiskey; Norte=None"
-    ),
-    "**Mezcal**⏎Norte⏎⏎Acme": "Norte Mezcal=Mezcal; Acme=None",
+    "- Gins⏎  - Acme⏎- Rye⏎  - Bulleit⏎- Norte": ("Acme=Gin?; Bulleit Rye=Rye whiskey; Norte=None"),
+    "**Mezcal**⏎Norte⏎⏎Acme": "Norte=Mezcal?; Acme=None",
+    "Gin:⏎Roku⏎Zirbenz⏎paper straws": "Roku=Gin; Zirbenz=Gin?; paper straws=None",
+    "Dry vermouth:⏎Dolin": "Dolin Dry vermouth=Dry vermouth",
     "Campari⏎- Aperol": "Campari=Campari; Aperol=Aperol",
     "Gin⏎To buy:⏎- Rum⏎  - Bacardi": "Gin=Gin",
     "Vodka:⏎Bacardi⏎lime⏎Seedlip": "Bacardi=White rum; lime=Lime; Seedlip=None",
@@ -298,14 +298,15 @@ LISTS = {
     "Acme (red wine, notes of plums)": "Acme (red wine, notes of plums)=Red wine",
     "Vinegar (red wine)⏎Gin (shiso)": "Vinegar (red wine)=None; Gin (shiso)=None",
 }
-"""The names and kinds that each list gives. They are model-labelled."""
+"""The names and kinds that each list gives, with `?` if asked about. They are model-labelled."""
 
 
 async def test_headings_labels_and_remarks_give_a_listed_bottle_its_kind(home: Home) -> None:
     async def read(text: str) -> str:
         path, content = f"{home.path}/shelf/lists", text.replace("⏎", "\n").encode()
         rows = (await home.owner.post(path, content=content, status=200))["bottles"]
-        return "; ".join(f"{row['name']}={row['kind']}" for row in rows)
+        kinds = (f"{x['heading_kind']}?" if "heading_kind" in x else x["kind"] for x in rows)
+        return "; ".join(f"{row['name']}={kind}" for row, kind in zip(rows, kinds, strict=True))
 
     assert {text: await read(text) for text in LISTS} == LISTS
 
@@ -563,16 +564,19 @@ async def test_listed_juice_is_a_bottle_with_its_own_label(home: Home) -> None:
     assert {name for name in found if found[name]["allergens"] is None} == set(bottles)
     search = await home.owner.get(f"{home.path}/shelf/search?find=lemon+juice")
     assert search["found_ingredient"] == "Lemon juice (bottle)"
-    shelf = await home.owner.get(f"{home.path}/shelf")
-    assert {asked["typical_allergens"] for asked in shelf["unchecked"]} == {None}  # Sulphites?
+    await home.sell_everything()
+    usual = {name: asked["typical_allergens"] for name, asked in (await home.undeclared()).items()}
+    assert usual == {name: ["sulphites"] for name in bottles}
 
 
 async def test_nobody_is_asked_about_the_label_of_an_egg_yolk(home: Home) -> None:
     await home.paste("6 Eigelb")
-    assert (await home.owner.get(f"{home.path}/shelf"))["unchecked"] == []
+    await home.sell_everything()
+    assert await home.undeclared() == {}
     yolk = {"name": "Egg yolk", "unit": "ml", "tracking": "ample"}
     await home.owner.post(f"{home.path}/ingredients", yolk)
-    (asked,) = (await home.owner.get(f"{home.path}/shelf"))["unchecked"]
+    await home.sell_everything()
+    (asked,) = (await home.undeclared()).values()
     usual = (asked["has_label"], asked["abv_permille"], asked["typical_allergens"])
     assert usual == (False, 0, ["eggs"])
 

@@ -1,4 +1,4 @@
-"""A home bar from before ingredients could be assumed loses no drink, and is offered repairs."""
+"""A home bar from before ingredients could be assumed loses no drink, and is offered a merge."""
 
 import pytest
 from bar_scene import takes
@@ -6,16 +6,14 @@ from gin_scene import GinScene
 
 from bitebyte.domain.bars.bar import Bar
 from bitebyte.domain.bars.bar_commands import EditBar
-from bitebyte.domain.inventory.contents import IngredientContents
 from bitebyte.domain.inventory.ingredient import ASSUMED_LEVEL, Ingredient
 from bitebyte.domain.inventory.ingredient_commands import UpdateIngredient
 from bitebyte.domain.inventory.kinds import BarKinds
 from bitebyte.domain.kernel.view import require
-from bitebyte.domain.orders.merging.commands import MergeIngredient
 from bitebyte.service.inventory.ingredient_views import IngredientView
 from bitebyte.service.inventory.recognised_kinds import RecognisedKinds
 from bitebyte.service.inventory.resolver import Resolver
-from bitebyte.service.shelf.shelf_questions import duplicate_questions, kind_questions, link_for
+from bitebyte.service.shelf.duplicates import find_duplicates
 
 
 class OlderBar(GinScene):
@@ -72,28 +70,12 @@ def test_a_placeholder_gives_way_only_to_a_bottle_with_stock(
     assert bar.shots_left() == shots
 
 
-def test_a_duplicate_and_a_guessed_kind_are_offered_for_repair() -> None:
+def test_a_duplicate_is_offered_for_a_merge_into_the_older_ingredient() -> None:
     bar = OlderBar()
     first, second = (
         bar.ingredient(name, "700") for name in ("Beefeater", "Beefeater London Dry Gin")
     )
-    bar.declare(first, 400, ("nuts",))
-    drink = bar.get_product(
-        bar.product(takes(bar.ingredient("Absolut Citron", "700"), "50", kind="Citrus vodka"))
-    )
     bar.mark()
-    resolver = bar.resolver()
-    asked = [
-        *duplicate_questions(resolver),
-        *kind_questions(resolver, [drink], drink.created_at_ms + 1),
+    assert [(x.ingredient.id, x.into.id) for x in find_duplicates(bar.resolver())] == [
+        (second, first)
     ]
-    assert [(question.name, question.use_name) for question in asked] == [
-        ("Beefeater London Dry Gin", "Beefeater"),
-        ("Citrus vodka", "Vodka"),
-    ]
-    link = link_for(resolver, resolver.by_id[second], resolver.by_id[first])
-    bar.accept(MergeIngredient, ingredient_id=second, into_id=first, link=link)
-    assert (bar.stock(first), require(bar.state, IngredientContents, first).allergens) == (
-        (1400, 0),
-        ("nuts",),
-    )

@@ -20,7 +20,7 @@ export function DrinksRoute({ bar }: { bar: string }) {
   const selection = useSelection();
   const canEdit = isOwner && hasDrinks;
   const params = { bar };
-  const actions = useMenuActions(bar, canEdit, selection);
+  const actions = useMenuActions(bar, selection);
   const menu: Actions = [
     { label: t`What can I make?`, link: { to: "/work/$bar/classics", params } },
     isHome && { label: t`Select`, onAction: selection.open },

@@ -5,6 +5,7 @@ import { StaffPage } from "~/components/staff/staff-page";
 import { useIsHome } from "~/lib/bar-kind";
 import { useIsOwner } from "~/lib/session";
 import { useIsMenuEmpty } from "~/features/shelf/bottles/api";
+import { LabelChecks } from "~/features/shelf/bottles/to-check/to-check";
 import type { PourSheet } from "~/features/book/recipes/book-sheet";
 import { ShelfView } from "./shelf-view";
 
@@ -38,15 +39,17 @@ export function ShelfPage(props: { bar: string; PourSheet: PourSheet }) {
         !isHome && { label: t`View stock`, link: { to: "/work/$bar/stock", params } },
       ]}
     >
-      <ShelfView {...props} onOpen={setOpenId} onDone={onDone} />
-      <Suspense>
-        {isAdding && <NewIngredient bar={bar} onAdded={setOpenId} onClose={() => setIsAdding(false)} />}
-        {openId !== null && (
-          <BottleSheet key={openId} bar={bar} ingredientId={openId} onClose={() => setOpenId(null)}>
-            <BottleDrinks {...props} ingredientId={openId} />
-          </BottleSheet>
-        )}
-      </Suspense>
+      <LabelChecks bar={bar}>
+        <ShelfView {...props} onOpen={setOpenId} onDone={onDone} />
+        <Suspense>
+          {isAdding && <NewIngredient bar={bar} onAdded={setOpenId} onClose={() => setIsAdding(false)} />}
+          {openId !== null && (
+            <BottleSheet key={openId} bar={bar} ingredientId={openId} onClose={() => setOpenId(null)}>
+              <BottleDrinks {...props} ingredientId={openId} />
+            </BottleSheet>
+          )}
+        </Suspense>
+      </LabelChecks>
     </StaffPage>
   );
 }

@@ -9,7 +9,6 @@ import { useIsOwner } from "~/lib/session";
 import { useDescribeAddition } from "~/lib/shelf-additions";
 import { isOnShelf, useLastStockLevels, useStockLevels, type Level } from "~/lib/stock-levels";
 import { usePageState } from "~/lib/use-page-state";
-import { LinkOffers } from "~/features/inventory/stock/links/link-offers";
 import stockStyles from "~/features/inventory/stock/stock.module.css";
 import { ToCheck } from "~/features/shelf/bottles/to-check/to-check";
 import { AddDrinks, unlistedOf } from "~/features/book/recipes/add-drinks";
@@ -79,9 +78,6 @@ function Tabs({
   const choose = (kind: Kind, ownName?: string, barcode?: string) => {
     if (ownName !== undefined) return additions.add({ kind: kind.id, name: ownName }, barcode);
     const shown = bottleOf(kind, kinds, levels);
-    // A tracked bottle that may be of this kind needs its ABV first.
-    const unsure = shelf?.questions.find((asked) => kind.tracked && asked.kind === kind.id);
-    if (shown === undefined && unsure !== undefined) return onOpen(unsure.ingredient_id);
     additions.add({ kind: kind.id, ingredient_id: shown?.ingredient_id ?? null }, barcode);
   };
   const tabs: [Tab, string][] = [
@@ -123,13 +119,9 @@ function Tabs({
                 >{t`Undo`}</Button>
               )}
             </div>
-            {last?.items.length === 1 && (
-              <LinkOffers bar={bar} ingredientIds={last.items.map((item) => item.ingredient_id)} />
-            )}
           </div>
           <AddDrinks
             bar={bar}
-            shelf={shelf}
             classics={unlistedOf(shelf)}
             isDisabled={pending.length > 0 || undo.isPending}
             onDone={onDone}

@@ -1,1 +1,1 @@
-"""Routes for the shelf, its links and To check. Read `shelf.py` first."""
+"""Routes for the shelf, its kinds and To check. Read `shelf.py` first."""

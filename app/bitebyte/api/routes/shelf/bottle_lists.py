@@ -46,7 +46,8 @@ class ListedBottleAnswer(TypedDict):
     in `adds_to`. Neither such a row nor fresh `produce` needs a kind or an ABV.
 
     `abv_is_estimate`: the ABV is only the usual one of the kind. Send it along. If
-    `usual_abv_permille` is present, send that as an estimate instead of asking for the ABV."""
+    `usual_abv_permille` is present, send that as an estimate instead of asking for the ABV.
+    `heading_kind` is the kind of the heading above an unknown bottle, for the host to confirm."""
 
     row: int
     name: str
@@ -54,6 +55,7 @@ class ListedBottleAnswer(TypedDict):
     abv_permille: int | None
     abv_is_estimate: bool
     usual_abv_permille: NotRequired[int]
+    heading_kind: NotRequired[str]
     packs: str | None
     size_ml: int | None
     tracked: bool
@@ -137,4 +139,6 @@ def _bottle_answer(listed: Listed) -> ListedBottleAnswer:
     }
     if listed.usual_abv_permille is not None:
         answer["usual_abv_permille"] = listed.usual_abv_permille
+    if listed.heading_kind is not None:
+        answer["heading_kind"] = listed.heading_kind.name
     return answer

@@ -12,23 +12,17 @@ from bitebyte.api.routes.bars.bar_settings import BarRef
 from bitebyte.api.routes.inventory.stock_levels import UsualPackAnswer, pack_answer
 from bitebyte.api.schemas.copying import copy_fields
 from bitebyte.api.schemas.fields import Name, PriceMinor, RequestModel
-from bitebyte.api.schemas.inventory.estimates import estimate_answer
-from bitebyte.api.schemas.menu.mentions import UncheckedMentionsAnswer, mentions_answer
 from bitebyte.api.schemas.prices import Price, price_of
-from bitebyte.classics.brands import is_usual_abv
 from bitebyte.classics.drafts import VolumeUnit, draft_line
 from bitebyte.classics.library import Group, Kind, library
 from bitebyte.classics.packs import usual_pack
-from bitebyte.classics.product_names import default_abv
-from bitebyte.classics.shelf import Match, is_in_stock
+from bitebyte.classics.shelf import Match, is_counted, is_in_stock
 from bitebyte.domain.kernel.languages import Language
 from bitebyte.domain.kernel.results import FieldError
 from bitebyte.service.kernel.errors import Denied
 from bitebyte.service.kernel.reads import At
-from bitebyte.service.shelf.allergen_check import AllergenCheck, GarnishCheck
-from bitebyte.service.shelf.bottle_questions import usual_label
 from bitebyte.service.shelf.shelf_search import ShelfSearch
-from bitebyte.service.shelf.shelf_stock import Stocked, suggested_allergens
+from bitebyte.service.shelf.shelf_stock import Stocked
 from bitebyte.service.shelf.shelves import ShelfOutlook
 
 router = Routes("menu")
@@ -61,12 +55,8 @@ class ShelfKindAnswer(TypedDict):
     """A kind of ingredient.
 
     `ingredients` names the bar's ingredients of this kind that are in stock. A `tracked` kind
-    follows its quantity; a tracked ingredient in `questions` has
-    the same effect. `gives` lists the kinds that can be made from it. `typical_allergens` is
-    model-labelled and must be checked against the bottle; null if brands differ, or if the name
-    of an undeclared bottle is not certainly this kind.
-    `allergens_declared`: the bar has made its own declaration, or makes it from a recipe of its
-    own. `pack` is the usual one where the bar is; null for kinds that are not counted.
+    follows its quantity. `gives` lists the kinds that can be made from it.
+    `pack` is the usual one where the bar is; null for kinds that are not counted.
     """
 
     id: str
@@ -77,30 +67,14 @@ class ShelfKindAnswer(TypedDict):
     in_stock: bool
     tracked: bool
     ingredients: list[str]
-    barcodes: list[str]
-    typical_allergens: list[str] | None
-    allergens_declared: bool
     pack: UsualPackAnswer | None
-
-
-class UncheckedGarnishAnswer(TypedDict):
-    """A garnish that is none of the bar's ingredients. To declare it, send it to
-    `POST /bars/{bar}/shelf/additions` with the mode `garnish`. Creating an ingredient with this
-    name and unit instead says that the bar owns it. The ABV and allergens are model-labelled, or
-    null."""
-
-    name: str
-    unit: str
-    abv_permille: int | None
-    typical_allergens: list[str] | None
 
 
 class ClassicAnswer(TypedDict):
     """A classic. It can be made if `missing` is empty; `uses` and `missing` are ids of kinds.
     `listed`: the bar has a product of this name, `product_id`. Its own recipe then decides, and
     `missing` may give a name that is not in the library. The typical allergens and strength
-    (before dilution) are model-labelled. An empty list does not mean that the drink is safe.
-    `unchecked_garnish` would join `unchecked_garnishes` if the drink were added."""
+    (before dilution) are model-labelled. An empty list does not mean that the drink is safe."""
 
     id: str
     name: str
@@ -112,7 +86,6 @@ class ClassicAnswer(TypedDict):
     product_id: str | None
     typical_allergens: list[str]
     typical_abv_permille: int | None
-    unchecked_garnish: NotRequired[UncheckedGarnishAnswer]
 
 
 class ClassicLineAnswer(TypedDict):
@@ -145,55 +118,14 @@ class ShelfPurchaseAnswer(TypedDict):
     unlocks: list[str]
 
 
-class ShelfQuestionAnswer(TypedDict):
-    """An ingredient that may be of the kind with the id `kind`. No classic uses it until its ABV
-    is declared with `PUT /ingredients/{ingredient_id}/contents`, which decides the match."""
-
-    ingredient_id: str
-    name: str
-    kind: str
-    typical_abv_permille: int
-
-
-class UncheckedAnswer(TypedDict):
-    """An ingredient in stock, an empty bottle of a kind in stock, or any other ingredient on the
-    label of an available drink, whose allergens are not declared. Declare them with
-    `PUT /ingredients/{ingredient_id}/contents`. `typical_allergens` is model-labelled, and null if
-    the library has no suggestion. `has_label` is false for fresh produce. `typical_abv_permille` is
-    the ABV that its name suggests. `abv_is_estimate` is present if `abv_permille`, or else that
-    suggestion, is only the usual one of its kind. `usual_allergens` is present if its kind has a
-    suggestion although its brand is unknown, or although it is bottled. `is_usual`: there is a
-    suggestion, and the catalogue knows the name word for word. Confirm any other singly."""
-
-    ingredient_id: str
-    name: str
-    version: int
-    abv_permille: int | None
-    typical_allergens: list[str] | None
-    has_label: bool
-    is_usual: bool
-    typical_abv_permille: NotRequired[int | None]
-    usual_allergens: NotRequired[list[str]]
-    abv_is_estimate: NotRequired[bool]
-
-
 class ShelfAnswer(TypedDict):
     """The library, matched against a bar's stock. `purchases` starts with the one that unlocks the
-    most drinks.
-    `hidden_drink_count` is the number of active drinks that allergy filters hide until `unchecked`
-    and `unchecked_garnishes` are declared. `unchecked_mentions` is omitted if it is empty.
-    `stores_estimates` is always true: the pages of release 9 read it during a rolling upgrade."""
+    most drinks."""
 
     kinds: list[ShelfKindAnswer]
     classics: list[ClassicAnswer]
     purchases: list[ShelfPurchaseAnswer]
-    unchecked: list[UncheckedAnswer]
-    unchecked_garnishes: list[UncheckedGarnishAnswer]
-    unchecked_mentions: NotRequired[list[UncheckedMentionsAnswer]]
-    hidden_drink_count: int
     recipe: ClassicRecipeAnswer | None
-    questions: list[ShelfQuestionAnswer]
-    stores_estimates: NotRequired[bool]
 
 
 class ShelfSearchAnswer(TypedDict):
@@ -234,7 +166,7 @@ async def get_shelf(
     volume_unit: Annotated[VolumeUnit, Query(description="Unit of that recipe.")] = "ml",
 ) -> At[ShelfAnswer]:
     """Owners only. An ingredient counts as its kind by name (`Tanqueray` is gin), unless its
-    declared ABV contradicts that. Uncertain matches are listed in `questions`."""
+    declared ABV contradicts that. `GET /bars/{bar}/shelf/to-check` lists uncertain matches."""
     found = await services.shelves.outlook(caller, bar, intent)
 
     def show(outlook: ShelfOutlook) -> ShelfAnswer:
@@ -286,69 +218,23 @@ def _price(drink: ClassicRequest, number: int) -> int | str | None:
 
 
 def _shelf_answer(outlook: ShelfOutlook, language: Language) -> ShelfAnswer:
-    answer: ShelfAnswer = {
+    return {
         "kinds": encoded(
             _kind_answer(x, outlook.stocked, language) for x in library().kinds.values()
         ),
         "classics": encoded(_classic_answer(one, outlook, language) for one in outlook.matches),
         "purchases": [{"id": x.name, "unlocks": x.drink_ids} for x in outlook.purchases],
-        "unchecked": [_unchecked_answer(check) for check in outlook.allergens.ingredients],
-        "stores_estimates": True,
-        "unchecked_garnishes": list(map(garnish_answer, outlook.allergens.garnishes)),
-        "hidden_drink_count": outlook.allergens.hidden_count,
         "recipe": None,
-        "questions": [
-            {
-                "ingredient_id": row.id,
-                "name": row.name,
-                "kind": kind.name,
-                "typical_abv_permille": kind.abv_permille,
-            }
-            for row, kind in outlook.stocked.questions
-        ],
     }
-    if outlook.allergens.mentions:
-        answer["unchecked_mentions"] = list(map(mentions_answer, outlook.allergens.mentions))
-    return answer
 
 
 def _search_answer(search: ShelfSearch) -> ShelfSearchAnswer:
     return copy_fields(ShelfSearchAnswer, search)
 
 
-def _unchecked_answer(check: AllergenCheck) -> UncheckedAnswer:
-    ingredient, allergens = check.kept.ingredient, check.typical_allergens
-    typical = default_abv(ingredient.name)
-    if check.abv_permille is None:
-        is_estimate = is_usual_abv(ingredient.name, typical)
-    else:
-        is_estimate = check.kept.contents and check.kept.contents.abv_is_estimate
-    answer: UncheckedAnswer = {
-        "ingredient_id": ingredient.id,
-        "name": ingredient.name,
-        "version": ingredient.version,
-        "abv_permille": check.abv_permille,
-        "typical_allergens": None if allergens is None else list(allergens),
-        "has_label": check.has_label,
-        "is_usual": allergens is not None,
-        "typical_abv_permille": typical,
-        **estimate_answer(is_estimate),
-    }
-    is_open = allergens is None and check.abv_permille is not None
-    if is_open and (usual := usual_label(check.kept)).allergens is not None:
-        answer["usual_allergens"] = list(usual.allergens)
-        answer["is_usual"] = not usual.is_guess
-    return answer
-
-
-def garnish_answer(check: GarnishCheck) -> UncheckedGarnishAnswer:
-    return copy_fields(UncheckedGarnishAnswer, check)
-
-
 def _kind_answer(kind: Kind, stocked: Stocked, language: Language) -> ShelfKindAnswer:
     views = stocked.kinds.get(kind.name, ())
-    there = [one for one in views if is_in_stock(one.ingredient)]
-    allergens = suggested_allergens(kind, there)
+    there = [view for view in views if is_in_stock(view.ingredient)]
     return {
         "id": kind.name,
         "name": library().name_in(language, kind.name),
@@ -356,12 +242,8 @@ def _kind_answer(kind: Kind, stocked: Stocked, language: Language) -> ShelfKindA
         "common": kind.is_common,
         "gives": list(kind.gives),
         "in_stock": any(not view.is_assumed for view in there),
-        "tracked": stocked.is_tracked(kind),
+        "tracked": any(is_counted(view.ingredient) for view in views),
         "ingredients": [one.ingredient.name for one in there],
-        "barcodes": [code for one in views for code in one.barcodes],
-        "typical_allergens": None if allergens is None else list(allergens),
-        "allergens_declared": bool(views)
-        and all(one.allergens is not None or one.house_made is not None for one in there or views),
         "pack": pack_answer(usual_pack(kind, stocked.bar.timezone)),
     }
 
@@ -369,7 +251,7 @@ def _kind_answer(kind: Kind, stocked: Stocked, language: Language) -> ShelfKindA
 def _classic_answer(found: Match, outlook: ShelfOutlook, language: Language) -> ClassicAnswer:
     classic, label = found.classic, outlook.labels[found.classic.name]
     sold = outlook.stocked.listed.get(classic.name)
-    answer: ClassicAnswer = {
+    return {
         "id": classic.name,
         "name": library().name_in(language, classic.name),
         "aliases": list(classic.aliases),
@@ -381,10 +263,6 @@ def _classic_answer(found: Match, outlook: ShelfOutlook, language: Language) -> 
         "typical_allergens": list(label.allergens),
         "typical_abv_permille": label.abv_permille,
     }
-    if check := outlook.allergens.of_classics.get(classic.garnish):
-        name = library().garnish_in(language, classic)
-        answer["unchecked_garnish"] = {**garnish_answer(check), "name": name}
-    return answer
 
 
 def _recipe_answer(

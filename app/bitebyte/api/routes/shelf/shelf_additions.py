@@ -57,7 +57,7 @@ class ShelfItemRequest(RequestModel):
 class ShelfAdditionRequest(RequestModel):
     """`bought` adds the amounts to the stock. `counted` replaces the stock of these items.
     `to_buy` puts those that are assumed, empty or new on the shopping list, without an alert.
-    `garnish` answers `unchecked_garnishes`, with their `name`, ABV and `allergens`. Each becomes an
+    `garnish` answers for To check's garnishes, with a `name`, ABV and `allergens`. Each becomes an
     ingredient to buy, named without words such as `on top`, so that it puts no drink on sale.
     `only_assumed` leaves out each item whose `ingredient_id` is no longer assumed, so that an old
     answer about a recipe's new name cannot change stock that has been confirmed since."""

@@ -12,41 +12,26 @@ from bitebyte.api.http.response_types import NoContent
 from bitebyte.api.http.routing import Routes
 from bitebyte.api.routes.bars.bar_settings import BarRef
 from bitebyte.api.routes.inventory.ingredients import DeclarationRequest
-from bitebyte.api.routes.inventory.threshold_offers import ThresholdOfferAnswer, offer_answer
 from bitebyte.api.routes.shelf.kind_review import KindReviewAnswer, review_answer
-from bitebyte.api.routes.shelf.shelf import UncheckedGarnishAnswer, garnish_answer
-from bitebyte.api.routes.shelf.shelf_links import LinkQuestionAnswer, link_answer
 from bitebyte.api.schemas.copying import copy_fields
 from bitebyte.api.schemas.fields import Id, Name, RequestModel
 from bitebyte.api.schemas.menu.mentions import UncheckedMentionsAnswer, mentions_answer
 from bitebyte.api.schemas.menu.sizes import SizesAnswer, sizes_answer
+from bitebyte.domain.inventory.ingredient import Ingredient
 from bitebyte.domain.inventory.kinds import BAR_BOTTLES_MAX
 from bitebyte.domain.kernel.languages import Language
 from bitebyte.domain.shelf.kind_changes import LabelChange
-from bitebyte.service.inventory.ingredient_views import IngredientView
 from bitebyte.service.inventory.purchases import name_in
 from bitebyte.service.kernel.reads import At
+from bitebyte.service.shelf.allergen_check import MentionCheck
 from bitebyte.service.shelf.bottle_answers import BottleAnswer
-from bitebyte.service.shelf.bottle_questions import BottleQuestion, UsualLabel, usual_label
+from bitebyte.service.shelf.bottle_questions import BottleQuestion
+from bitebyte.service.shelf.duplicates import Duplicate
+from bitebyte.service.shelf.kind_review import KindReview
 from bitebyte.service.shelf.question_ranking import Question, QuestionType, RankedQuestions
+from bitebyte.service.shelf.size_questions import SizeQuestion
 
 router = Routes("menu")
-
-
-class UsualLabelAnswer(TypedDict):
-    """An ingredient's declared ABV and allergens, or else the usual ones of its kind, which are
-    model-labelled and count only once they are sent as an answer. Null if there are none.
-    `has_label` is false for fresh produce. `is_usual`: this is a whole answer for a name that the
-    catalogue knows word for word, so it can be accepted together with others."""
-
-    ingredient_id: str
-    name: str
-    version: int
-    abv_permille: int | None
-    abv_is_estimate: bool
-    typical_allergens: list[str] | None
-    has_label: bool
-    is_usual: bool
 
 
 class BottleOfferAnswer(TypedDict):
@@ -60,11 +45,25 @@ class BottleOfferAnswer(TypedDict):
     on_sale_count: int
 
 
-class BottleQuestionAnswer(UsualLabelAnswer):
-    """With `asks_kind`, `kind` is only the likeliest one, if any. Without `asks_label`, only the
-    `offers` are open.
-    `has_own_abv` and `is_declared`: the ABV, or the allergens, do not come from the kind."""
+class BottleQuestionAnswer(TypedDict):
+    """An ingredient's declared ABV and allergens, or else the usual ones of its kind, which are
+    model-labelled and count only once they are sent as an answer. Null if there are none.
+    `has_own_abv` and `is_declared`: the ABV, or the allergens, do not come from the kind.
+    `has_label` is false for fresh produce. `is_usual`: this is a whole answer for a name that the
+    catalogue knows word for word, so it can be accepted together with others.
 
+    With `asks_kind`, `kind` is only the likeliest one, if any. Without `asks_label`, only the
+    `offers` are open. A garnish that is no ingredient yet has no `ingredient_id`: answer for it
+    with the mode `garnish` of `POST /bars/{bar}/shelf/additions`."""
+
+    ingredient_id: str | None
+    name: str
+    version: int
+    abv_permille: int | None
+    abv_is_estimate: bool
+    typical_allergens: list[str] | None
+    has_label: bool
+    is_usual: bool
     base_unit: str
     has_own_abv: bool
     is_declared: bool
@@ -82,6 +81,12 @@ class AskedIngredientAnswer(TypedDict):
     name: str
 
 
+class DuplicateAnswer(AskedIngredientAnswer):
+    """An ingredient that seems to be the same product as the older `into`, and can be merged."""
+
+    into: AskedIngredientAnswer
+
+
 class SizeQuestionAnswer(TypedDict):
     """A drink at `version`. Save `suggested` as its `sizes` to accept them; they may measure only
     the ingredient `measured_name`. Null means that sizes with different prices pour the same."""
@@ -94,31 +99,27 @@ class SizeQuestionAnswer(TypedDict):
 
 
 class ToCheckItemAnswer(TypedDict):
-    """One row. `on_sale_count` drinks can go on sale with its answer, and filters hide
-    `hidden_count` drinks until then. Each `bottle` has its own row, and any other type has one:
+    """One question. `on_sale_count` drinks can go on sale with its answer, and filters hide
+    `hidden_count` drinks until then. It has the field that its `type` names, or `ingredients`:
 
     - `review`: the finer and newly known kinds for a home bar from an earlier release.
-    - `labels`: the produce, `garnishes` and unstocked ingredients that are on a drink's label.
-    - `mentions`: drinks whose texts name a food that their lines lack.
+    - `bottle`: the kind or the label of an ingredient or a garnish.
+    - `mention`: a drink whose texts name a food that its lines lack.
+    - `duplicate`: a product that is on the shelf twice.
+    - `size`: a drink whose sizes may pour the wrong amounts.
     - `unchecked`: `ingredients` that drinks are sold with, although only recipes name them.
     - `uncounted`: the tracked `ingredients`, if none has stock.
-    - `untracked`: `ingredients` that could be tracked in their usual size.
-    - `repairs`: duplicates, and recipes that may ask for the wrong kind.
-    - `thresholds`: low-stock thresholds that could be automatic.
-    - `sizes`: drinks whose sizes may pour the wrong amounts."""
+    - `untracked`: `ingredients` that could be tracked in their usual size."""
 
     type: QuestionType
     on_sale_count: int
     hidden_count: int
     review: NotRequired[KindReviewAnswer]
     bottle: NotRequired[BottleQuestionAnswer]
-    labels: NotRequired[list[UsualLabelAnswer]]
-    garnishes: NotRequired[list[UncheckedGarnishAnswer]]
-    mentions: NotRequired[list[UncheckedMentionsAnswer]]
+    mention: NotRequired[UncheckedMentionsAnswer]
+    duplicate: NotRequired[DuplicateAnswer]
+    size: NotRequired[SizeQuestionAnswer]
     ingredients: NotRequired[list[AskedIngredientAnswer]]
-    repairs: NotRequired[list[LinkQuestionAnswer]]
-    thresholds: NotRequired[list[ThresholdOfferAnswer]]
-    sizes: NotRequired[list[SizeQuestionAnswer]]
 
 
 class ToCheckAnswer(TypedDict):
@@ -156,8 +157,8 @@ async def list_to_check(
     language: Annotated[Language, Query(description="Language of the kinds' names.")] = "en",
 ) -> At[ToCheckAnswer]:
     """Owners only. A bottle is asked about if it has no kind, or if its answer changes a drink that
-    is on sale or lacks only one name. A name that the bar does not own is no question."""
-    found = await services.to_check.questions(caller, bar, intent)
+    is on sale or lacks only one name. A name that keeps its drinks off sale is no question."""
+    found = await services.shelves.questions(caller, bar, intent)
     return await rendered(found, _list_answer, language)
 
 
@@ -171,7 +172,9 @@ async def answer_to_check(
 ) -> NoContent:
     """Owners only. Atomic. Undo it with `POST /bars/{bar}/shelf/counts-as/undo`."""
     answers = list(map(_read_answer, body.items))
-    index = await services.to_check.answer(caller, bar, answers, idempotency_key=idempotency_key)
+    index = await services.kind_changes.answer(
+        caller, bar, answers, idempotency_key=idempotency_key
+    )
     return NoContent(index=index)
 
 
@@ -193,55 +196,42 @@ def _list_answer(ranked: RankedQuestions, language: Language) -> ToCheckAnswer:
 
 def _item_answer(question: Question, language: Language) -> ToCheckItemAnswer:
     answer = copy_fields(ToCheckItemAnswer, question)
-    if question.bottle:
-        answer["bottle"] = _bottle_answer(question.bottle, language)
-    elif question.type == "review":
-        answer["review"] = review_answer(question.review, language)
-    elif question.type == "labels":
-        answer["labels"] = [_label_answer(view, usual_label(view)) for view in question.ingredients]
-        answer["garnishes"] = list(map(garnish_answer, question.garnishes))
-    elif question.mentions:
-        answer["mentions"] = list(map(mentions_answer, question.mentions))
-    elif question.repairs:
-        answer["repairs"] = list(map(link_answer, question.repairs))
-    elif question.thresholds:
-        answer["thresholds"] = list(map(offer_answer, question.thresholds))
-    elif question.sizes:
-        answer["sizes"] = [
-            {
-                "product_id": asked.product.id,
-                "name": asked.product.name,
-                "version": asked.product.version,
-                "suggested": asked.suggested and sizes_answer(asked.product, asked.suggested),
-                "measured_name": asked.measured_name,
+    match question.subject:
+        case KindReview() as review:
+            answer["review"] = review_answer(review, language)
+        case BottleQuestion() as bottle:
+            answer["bottle"] = _bottle_answer(bottle, language)
+        case MentionCheck() as mention:
+            answer["mention"] = mentions_answer(mention)
+        case Duplicate(ingredient=row, into=into):
+            answer["duplicate"] = {**_asked_answer(row), "into": _asked_answer(into)}
+        case SizeQuestion(product=product, suggested=sizes, measured_name=measured_name):
+            answer["size"] = {
+                "product_id": product.id,
+                "name": product.name,
+                "version": product.version,
+                "suggested": sizes and sizes_answer(product, sizes),
+                "measured_name": measured_name,
             }
-            for asked in question.sizes
-        ]
-    else:
-        rows = (view.ingredient for view in question.ingredients)
-        answer["ingredients"] = [{"ingredient_id": row.id, "name": row.name} for row in rows]
+        case views:
+            answer["ingredients"] = [_asked_answer(view.ingredient) for view in views]
     return answer
 
 
-def _label_answer(view: IngredientView, label: UsualLabel) -> UsualLabelAnswer:
-    return {
-        **copy_fields(UsualLabelAnswer, label, view.ingredient),
-        "ingredient_id": view.ingredient.id,
-        "typical_allergens": None if label.allergens is None else list(label.allergens),
-        "is_usual": label.allergens is not None and not label.is_guess,
-    }
+def _asked_answer(row: Ingredient) -> AskedIngredientAnswer:
+    return {"ingredient_id": row.id, "name": row.name}
 
 
 def _bottle_answer(question: BottleQuestion, language: Language) -> BottleQuestionAnswer:
-    kind, view = question.kind, question.view
+    kind, view, label = question.kind, question.view, question.label
     return {
-        **copy_fields(BottleQuestionAnswer, question, view.ingredient),
-        **_label_answer(view, question.label),
-        "has_own_abv": view.abv_permille is not None and not question.label.abv_is_estimate,
+        **copy_fields(BottleQuestionAnswer, question, label, view.ingredient),
+        "ingredient_id": view.ingredient.id or None,
+        "typical_allergens": None if label.allergens is None else list(label.allergens),
+        "has_own_abv": view.abv_permille is not None and not label.abv_is_estimate,
         "is_declared": view.allergens is not None,
         "kind": kind or None,
         "kind_name": name_in(language, kind) or None,
-        "is_usual": question.is_usual,
         "offers": [
             {
                 "type": offer.type,

@@ -43,10 +43,10 @@ export function BookSheet(props: BookSheetProps) {
   const entry = open.entries.find((found) => found.id === ownId);
   if (entry?.isOwn) return <OwnRecipe {...props} entry={entry} />;
   const classic = shelf?.classics.find((found) => found.id === id);
-  if (shelf === null || classic === undefined) return null;
+  if (classic === undefined) return null;
   return (
     <Dialog title={classic.name} hasHiddenTitle onClose={onClose}>
-      <ClassicRecipe bar={bar} shelf={shelf} classic={classic} unit={unit}>
+      <ClassicRecipe bar={bar} classic={classic} unit={unit}>
         <HostRecord bar={bar} list="classics" id={id} productId={classic.product_id} />
       </ClassicRecipe>
     </Dialog>

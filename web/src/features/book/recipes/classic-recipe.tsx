@@ -1,14 +1,14 @@
 import { t } from "@lingui/core/macro";
 import { useIsFetching } from "@tanstack/react-query";
 import { useState, type ReactNode } from "react";
-import type { ClassicAnswer, ShelfAnswer } from "~/client/types.gen";
+import type { ClassicAnswer } from "~/client/types.gen";
 import { BuyMissing } from "~/components/staff/buy-missing";
 import { RecipeCard } from "~/components/staff/recipe-card";
 import { Hint, Loaded } from "~/components/staff/section";
 import { describeAllergens } from "~/lib/allergens";
 import { describeAlcohol } from "~/lib/label";
 import { wordLine, type RecipeUnit } from "~/lib/recipe-words";
-import { describeAllergenSource } from "~/features/shelf/bottles/to-check/labels";
+import { describeAllergenSource } from "~/features/shelf/bottles/to-check/bottle-question";
 import { AddDrinks } from "./add-drinks";
 import { useClassicRecipe } from "~/features/shelf/bottles/api";
 import { describeStandIn } from "./book-entries";
@@ -16,14 +16,13 @@ import { MissingCountsAs } from "~/features/inventory/stock/links/missing-counts
 
 interface ClassicRecipeProps {
   bar: string;
-  shelf: ShelfAnswer;
   classic: ClassicAnswer;
   unit: RecipeUnit;
   children: ReactNode;
 }
 
 /** The library's recipe for a classic that is not on the menu. */
-export function ClassicRecipe({ bar, shelf, classic, unit, children }: ClassicRecipeProps) {
+export function ClassicRecipe({ bar, classic, unit, children }: ClassicRecipeProps) {
   const [count, setCount] = useState(1);
   // A drink that has just joined the menu can be listed on the shelf before the book has it.
   const isSettled = useIsFetching({ queryKey: ["stock", bar, "book"] }) === 0;
@@ -57,7 +56,7 @@ export function ClassicRecipe({ bar, shelf, classic, unit, children }: ClassicRe
               classic.missing.length > 0 ? (
                 <BuyMissing bar={bar} items={classic.missing.map((kind) => ({ kind }))} />
               ) : (
-                !classic.listed && <AddDrinks bar={bar} shelf={shelf} classics={[classic]} />
+                !classic.listed && <AddDrinks bar={bar} classics={[classic]} />
               )
             }
           >

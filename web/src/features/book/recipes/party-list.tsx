@@ -48,7 +48,6 @@ export function PartyList({ bar, plan }: { bar: string; plan: PartyPlan }) {
         <div ref={guardTaps} className="stack">
           {ticks.items.map(ticks.show)}
           {ice.row}
-          {ticks.offers}
           {ticks.button}
         </div>
       </Section>

@@ -57,7 +57,7 @@ function Pages({ bar, shelf, book, PourSheet, onDone }: RecipeBookProps & { book
     {
       title: t`Not on your menu yet`,
       entries: parts.unlisted,
-      action: shelf !== null && <AddDrinks bar={bar} shelf={shelf} classics={addable} onDone={onDone} />,
+      action: shelf !== null && <AddDrinks bar={bar} classics={addable} onDone={onDone} />,
     },
     { title: t`Missing an ingredient`, entries: parts.oneAway },
     { title: t`Missing several ingredients`, entries: parts.further },

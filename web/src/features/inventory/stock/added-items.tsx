@@ -5,8 +5,6 @@ import { Form } from "~/components/staff/form";
 import { List, ListRow } from "~/components/staff/list";
 import { describeChange, describeDoubt, describeUse, type Addition } from "~/lib/shelf-additions";
 import { useStockLevels } from "~/lib/stock-levels";
-import { useLinkQuestions } from "./links/api";
-import { LinkButtons } from "./links/link-offers";
 
 interface AddedItemsProps {
   bar: string;
@@ -19,7 +17,6 @@ interface AddedItemsProps {
 export function AddedItems({ bar, addition, onUndone, onDone }: AddedItemsProps) {
   const undo = useMutation({ mutationFn: addition.undo, onSuccess: onUndone });
   const levels = new Map(useStockLevels(bar).data?.map((level) => [level.ingredient_id, level]));
-  const questions = useLinkQuestions(bar);
   return (
     <Form
       isPinned
@@ -35,9 +32,7 @@ export function AddedItems({ bar, addition, onUndone, onDone }: AddedItemsProps)
             title={item.name}
             detail={[describeUse(levels.get(item.ingredient_id)), describeDoubt(item)].filter(Boolean).join(" · ")}
             end={describeChange(item)}
-          >
-            <LinkButtons bar={bar} questions={questions.filter(({ use_id: id }) => id === item.ingredient_id)} />
-          </ListRow>
+          />
         ))}
       </List>
     </Form>

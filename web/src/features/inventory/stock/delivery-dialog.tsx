@@ -27,7 +27,6 @@ import {
   type DraftState,
 } from "./delivery-draft";
 import { AddIngredient, AmountFields, IngredientLine } from "./ingredient-lines";
-import { LinkOffers } from "./links/link-offers";
 import { RecentDeliveries } from "./recent-deliveries";
 import { useReceiveDelivery } from "./restocking-api";
 import { useStockCheck } from "./stock-check";
@@ -68,12 +67,9 @@ function DeliverySheet(props: SheetProps) {
   if (ingredients.data === undefined && ingredients.isError)
     return <ErrorState error={ingredients.error} onRetry={() => void ingredients.refetch()} />;
   if (ingredients.data === undefined || currency === undefined) return <Skeleton rows={3} label={t`Loading stock`} />;
-  // Linking removes an assumed ingredient, and its line with it.
-  const isReal = (id: string) => ingredients.data.some((item) => item.id === id && !item.assumed);
   return (
     <div className="stack">
       <DeliveryForm {...props} all={ingredients.data} currency={currency} />
-      <LinkOffers bar={props.bar} ingredientIds={props.state[0].lines.map(({ id }) => id).filter(isReal)} />
       <RecentDeliveries bar={props.bar} />
     </div>
   );

@@ -17,7 +17,6 @@ import type { About } from "./ingredient-details";
 import { AboutFields } from "./ingredient-fields";
 import { IngredientForm } from "./ingredient-form";
 import { LEVEL_WORDS, levelOf } from "./level";
-import { LinkOffers } from "./links/link-offers";
 import { MergeForm, RemoveForm } from "./merge-forms";
 import { BottleCountsAs } from "./links/bottle-counts-as";
 import { PouringOrder } from "./links/pouring-order";
@@ -78,7 +77,6 @@ export function IngredientDialog({ bar, ingredient, firstStep = "edit", onClose 
               ]}
             />
           </div>
-          <LinkOffers bar={bar} ingredientIds={[id]} />
           <EarlierStock bar={bar} ingredient={ingredient} />
           <Loaded query={place} label={t`Loading stock`}>
             {({ currency }) => <IngredientForm {...props} currency={currency} isOwner={isOwner} />}

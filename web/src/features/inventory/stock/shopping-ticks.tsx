@@ -12,7 +12,6 @@ import { useIngredients } from "./api";
 import { useBuy } from "./buying";
 import { DeliveryButton } from "./delivery-dialog";
 import { lineOfPurchase, useDeliveryDraft } from "./delivery-draft";
-import { LinkOffers } from "./links/link-offers";
 import { describePurchase, describeRefill, nameToBuy } from "./shopping-words";
 
 type ListItem = (PurchaseAnswer | PartyPurchaseAnswer) & { idempotency_key?: string };
@@ -75,7 +74,6 @@ export function useTicks<Item extends ListItem>(bar: string, listed: readonly It
     /** The items that are not ticked, as text to share. */
     lines: items.filter((item) => !isTicked(item)).map((item) => `${nameToBuy(item)}: ${describePurchase(item)}`),
     button: isDelivery && <DeliveryButton bar={bar} state={[draft, saveDraft]} />,
-    offers: bought.length > 0 && <LinkOffers bar={bar} ingredientIds={bought.map((item) => item.ingredient_id)} />,
     show: (item: Item) => {
       const { addition, isPending = false } = tickOf(item) ?? {};
       const result = addition ? describe(addition) : describeRefill(item);

@@ -59,7 +59,6 @@ export function ShoppingPage({ bar, onShowParty }: { bar: string; onShowParty?: 
             {items.length > 0 && !isDelivery && <Hint>{t`Tick an item to put it on the shelf.`}</Hint>}
             {items.length > 0 && <Purchases bar={bar} currency={found.currency} ticks={ticks} />}
             {ice.row}
-            {ticks.offers}
             {found.to_make.length > 0 && <ToMake bar={bar} due={found.to_make} />}
             {items.length === 0 && found.to_make.length === 0 && (
               <EmptyState

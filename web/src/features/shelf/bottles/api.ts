@@ -13,6 +13,7 @@ import {
 import type { ClassicRequest } from "~/client/types.gen";
 import { statedQuery, type Stated } from "~/lib/imports/mapping";
 import { unwrap } from "~/lib/api";
+import { unwrapWrite } from "~/lib/bar-news";
 import { matchLanguage, useLanguage } from "~/lib/language";
 import { ApiProblem, describeError } from "~/lib/problem";
 import { useRefreshOn } from "~/lib/refresh-on";
@@ -130,7 +131,7 @@ export function useAddClassics(bar: string) {
   const path = { bar };
   return useShelfMutation(async ({ drinks, startsParty }: { drinks: ClassicRequest[]; startsParty: boolean }) => {
     if (startsParty) await unwrap(updateBar({ path, body: { party_mode: true } }));
-    await unwrap(addClassics({ path, body: { drinks, ...habits() } }));
+    await unwrapWrite(bar, addClassics({ path, body: { drinks, ...habits() } }));
   });
 }
 

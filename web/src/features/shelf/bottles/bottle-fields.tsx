@@ -85,14 +85,12 @@ interface BottleFieldsProps {
   bottle: NewBottle;
   kinds: readonly Kind[];
   choices: readonly (readonly [string, string])[];
-  /** Whether the fields answer for several bottles, which keep their own counts. */
-  isShared?: boolean;
   requiresAbv?: boolean;
-  errorAt?(field: string): string | undefined;
+  errorAt(field: string): string | undefined;
   onChange(edits: Partial<NewBottle>): void;
 }
 
-export function BottleFields({ bottle, kinds, choices, isShared, requiresAbv, errorAt, onChange }: BottleFieldsProps) {
+export function BottleFields({ bottle, kinds, choices, requiresAbv, errorAt, onChange }: BottleFieldsProps) {
   const pack = kinds.find(({ id }) => id === bottle.choice)?.pack;
   const isWanted = bottle.choice !== LEFT_OUT;
   const isPlainFood = isFood(bottle.choice, kinds) && Number(bottle.abv) === 0;
@@ -107,19 +105,19 @@ export function BottleFields({ bottle, kinds, choices, isShared, requiresAbv, er
           required={requiresAbv}
           value={bottle.isAbvEstimate ? "" : bottle.abv}
           estimatePermille={bottle.isAbvEstimate && permilleOf(bottle.abv)}
-          error={errorAt?.("abv_permille")}
+          error={errorAt("abv_permille")}
           onChange={(event) =>
             onChange({ abv: event.currentTarget.value, ...(bottle.isAbvEstimate && { isAbvEstimate: false }) })
           }
         />
       )}
-      {isWanted && !isShared && (pack !== null || bottle.sizeMl !== null) && (
+      {isWanted && (pack !== null || bottle.sizeMl !== null) && (
         <Field
           label={bottle.unit === "ml" || bottle.unit === "g" ? `${t`Amount`} (${bottle.unit})` : t`How many`}
           inputMode="decimal"
           placeholder={bottle.unit === "unknown" ? "" : String(pack?.count ?? 1)}
           value={bottle.packs}
-          error={errorAt?.("amount")}
+          error={errorAt("amount")}
           onChange={(event) => onChange({ packs: event.currentTarget.value })}
         />
       )}

@@ -1,15 +1,15 @@
 import { t } from "@lingui/core/macro";
 import { useState } from "react";
 import { Button } from "~/components/button";
-import { FilterBar } from "~/components/staff/filter-bar";
+import { FilterBar, Search } from "~/components/staff/filter-bar";
+import { Notice } from "~/components/states";
 import { matchesSearch } from "~/lib/fold";
 import type { Level } from "~/lib/stock-levels";
 import { AddBottles } from "./add-bottles";
 import { useFoundKinds } from "./api";
 import { describeFill, drawingOf } from "~/features/inventory/stock/kinds/fill";
-import { nameGroups, type Kind } from "~/features/inventory/stock/kinds/groups";
+import { nameGroups, SEARCH_LENGTH_MAX, type Kind } from "~/features/inventory/stock/kinds/groups";
 import { offerOf } from "./kind-offer";
-import { KindSearch, UncertainMatch } from "~/features/inventory/stock/kinds/kind-search";
 import { Bottle, FoldedRack, Rack } from "./rack";
 import { ShelfScan } from "./shelf-scan";
 import styles from "./shelf.module.css";
@@ -36,9 +36,22 @@ export default function ShelfKinds({ bar, kinds, levels, additions, onChoose }: 
   };
   const result = useFoundKinds(bar, sought);
   const { found, isUncertain, ownName } = result;
-  const [adding, setAdding] = useState<{ name?: string; kind?: string; barcode?: string } | null>(null);
+  const [adding, setAdding] = useState<{ name?: string; kind?: string; barcode?: string | undefined } | null>(null);
   const typedName = sought.trim();
-  const addMore = (ingredientId: string) => additions.add({ ingredient_id: ingredientId });
+  const [code, setCode] = useState<string>();
+  /** Returns the new barcode that was scanned last, which only the next bottle gets. */
+  const takeCode = () => {
+    setCode(undefined);
+    return code;
+  };
+  const scanNew = (barcode: string) => {
+    setCode(barcode);
+    search("");
+  };
+  const addMore = (ingredientId: string, barcode?: string) => {
+    setCode(undefined);
+    additions.add({ ingredient_id: ingredientId }, barcode);
+  };
   const offerFor = (kind: Kind) => offerOf(kind, kinds, levels, typedName, result);
   const offer = (kind: Kind) => {
     const { id, group } = kind;
@@ -53,7 +66,11 @@ export default function ShelfKinds({ bar, kinds, levels, additions, onChoose }: 
         mark={isThere ? "check" : "plus"}
         aria-label={level === undefined ? t`Add to shelf: ${{ names: name }}` : undefined}
         aria-busy={isPending}
-        onClick={() => (needsDetails ? setAdding({ name: typedName, kind: id }) : onChoose(kind, ownName(id)))}
+        onClick={() =>
+          needsDetails
+            ? setAdding({ name: typedName, kind: id, barcode: takeCode() })
+            : onChoose(kind, ownName(id), takeCode())
+        }
       >
         <small>{level && describeFill(level)}</small>
       </Bottle>
@@ -67,14 +84,22 @@ export default function ShelfKinds({ bar, kinds, levels, additions, onChoose }: 
   return (
     <>
       <FilterBar>
-        <KindSearch value={sought} onChange={search} />
-        <ShelfScan {...{ bar, kinds, levels, onChoose }} onKnown={addMore} onDoubt={setAdding} />
+        <Search label={t`Find a bottle or brand`} lengthMax={SEARCH_LENGTH_MAX} value={sought} onChange={search} />
+        <ShelfScan bar={bar} onKnown={addMore} onNew={scanNew} />
         <Button aria-haspopup="dialog" onClick={() => setAdding({})}>{t`Add a list`}</Button>
       </FilterBar>
       {adding !== null && (
         <AddBottles {...{ bar, kinds, levels, additions }} {...adding} onClose={() => setAdding(null)} />
       )}
-      {isUncertain && <UncertainMatch />}
+      {code !== undefined && (
+        <div className="cluster">
+          <strong role="status">{t`Barcode ${code} is new. Which ingredient is it?`}</strong>
+          <Button look="quiet" onClick={takeCode}>{t`Cancel`}</Button>
+        </div>
+      )}
+      {isUncertain && (
+        <Notice tone="warn">{t`Check the label first. A flavoured, alcohol-free or premixed version is a different product, and so is a hard seltzer.`}</Notice>
+      )}
       {found === null ? (
         <>
           <div className={styles.racks} data-work>
@@ -106,7 +131,7 @@ export default function ShelfKinds({ bar, kinds, levels, additions, onChoose }: 
                   key={level.ingredient_id}
                   drawing={drawingOf(level)}
                   mark="plus"
-                  onClick={() => addMore(level.ingredient_id)}
+                  onClick={() => addMore(level.ingredient_id, code)}
                 >
                   <small>{describeFill(level)}</small>
                 </Bottle>
@@ -123,7 +148,7 @@ export default function ShelfKinds({ bar, kinds, levels, additions, onChoose }: 
           )}
           <Button
             aria-haspopup="dialog"
-            onClick={() => setAdding({ name: typedName })}
+            onClick={() => setAdding({ name: typedName, barcode: takeCode() })}
           >{t`Add “${typedName}” to your shelf`}</Button>
         </>
       )}

@@ -2,6 +2,8 @@ import { t } from "@lingui/core/macro";
 import type { ShelfKindAnswer } from "~/client/types.gen";
 import type { Level } from "~/lib/stock-levels";
 
+export const SEARCH_LENGTH_MAX = 100; // This matches the API's limit.
+
 export type Kind = ShelfKindAnswer;
 export type Group = Kind["group"];
 

@@ -6,10 +6,10 @@ import { List, ListRow } from "~/components/staff/list";
 import { Hint } from "~/components/staff/section";
 import { useKinds } from "~/lib/kinds";
 import { useIsOwner } from "~/lib/session";
+import { useStockLevels } from "~/lib/stock-levels";
 import type { Ingredient } from "../api";
-import { LinkOffers } from "./link-offers";
 import { useCountsAs, type Named } from "./counts-as-api";
-import { CountsAsDialog } from "./counts-as-picker";
+import { CountsAsDialog, NamePicker } from "./counts-as-picker";
 import { MissingCountsAs } from "./missing-counts-as";
 
 function describeLink({ type, is_poured: isPoured }: KindLinkAnswer, kind: string): string {
@@ -24,6 +24,7 @@ export function BottleCountsAs({ bar, ingredient }: { bar: string; ingredient: I
   const [isAdding, setIsAdding] = useState(false);
   const isOwner = useIsOwner(bar);
   const kinds = useKinds(bar).data?.kinds;
+  const recognised = useStockLevels(bar).data?.find((level) => level.ingredient_id === id)?.library_kind;
   const { save, isPending } = useCountsAs(bar);
   const bottle = { id, name };
   const named = (kindId: string) => ({ id: kindId, name: kinds?.find((known) => known.id === kindId)?.name ?? kindId });
@@ -62,7 +63,6 @@ export function BottleCountsAs({ bar, ingredient }: { bar: string; ingredient: I
         {shownLinks.map((link) => row(link.name, describeLink(link, named(kind ?? "").name)))}
       </List>
       {kind === null && <Hint>{t`It is poured only in drinks that name it.`}</Hint>}
-      <LinkOffers bar={bar} ingredientIds={[id]} />
       {isOwner && (
         <div>
           {assumed ? (
@@ -72,7 +72,24 @@ export function BottleCountsAs({ bar, ingredient }: { bar: string; ingredient: I
           )}
         </div>
       )}
-      {isAdding && <CountsAsDialog bar={bar} bottle={bottle} onClose={() => setIsAdding(false)} />}
+      {isAdding && (
+        <CountsAsDialog
+          bar={bar}
+          title={t`${{ bottle: name }} counts as…`}
+          // A bottle that has a kind already is seldom the real thing for another name.
+          usual={(kind ?? recognised) ? "stand_in" : "always"}
+          onClose={() => setIsAdding(false)}
+        >
+          {(pick) => (
+            <NamePicker
+              bar={bar}
+              baseUnit={ingredient.stock.on_hand.base_unit}
+              except={[kind ?? "", name]}
+              onPick={(asked) => pick(bottle, asked)}
+            />
+          )}
+        </CountsAsDialog>
+      )}
     </div>
   );
 }

@@ -43,8 +43,6 @@ test("a missing line is offered the bottles in stock, with its close relatives f
     return { ingredient_id: name, name, library_kind: id, group, state, available: { base_unit: "ul" } } as Level;
   };
   const shelf = [bottle("Roku", 0), bottle("Mionetto", 2), bottle("Carpano", 3), bottle("Dolin", 1, "out")];
-  const names = (suggested: string[]) =>
-    bottleOptions({ id: "Dry vermouth", name: "Wermut" }, wines, shelf, suggested).map(({ name }) => name);
-  expect(names([])).toEqual(["Carpano", "Mionetto", "Roku"]);
-  expect(names(["Roku"])).toEqual(["Roku", "Carpano", "Mionetto"]);
+  const found = bottleOptions({ id: "Dry vermouth", name: "Wermut" }, wines, shelf);
+  expect(found.map(({ name }) => name)).toEqual(["Carpano", "Mionetto", "Roku"]);
 });

@@ -3,11 +3,6 @@ import { fold, foldedWords, matchesSearch } from "~/lib/fold";
 import type { Level } from "~/lib/stock-levels";
 import type { MissingLine, Named } from "./counts-as-api";
 
-/** A bottle that has a kind already is seldom the real thing for another name. */
-export function usualLikeness({ kind, library_kind: recognised }: Level): "always" | "stand_in" {
-  return (kind ?? recognised) === null ? "always" : "stand_in";
-}
-
 export interface Option extends Named {
   /** The name's stock level, if drinks lack it. */
   lacked?: Level;
@@ -49,18 +44,12 @@ export function nameOptions(
 /**
  * Lists the bottles in stock that could be poured for a name. They are ordered by:
  *
- * 1. whether the server suggests them;
- * 2. whether their kind is of the same family, as one vermouth is to another;
- * 3. whether they are in the same group, such as the liqueurs;
- * 4. whether they share a word with the name;
- * 5. how near their kind is in the catalogue, which lists similar kinds together.
+ * 1. whether their kind is of the same family, as one vermouth is to another;
+ * 2. whether they are in the same group, such as the liqueurs;
+ * 3. whether they share a word with the name;
+ * 4. how near their kind is in the catalogue, which lists similar kinds together.
  */
-export function bottleOptions(
-  asked: MissingLine,
-  kinds: readonly KindAnswer[],
-  levels: readonly Level[],
-  suggestedIds: readonly (string | null)[],
-): Level[] {
+export function bottleOptions(asked: MissingLine, kinds: readonly KindAnswer[], levels: readonly Level[]): Level[] {
   const lacked = levels.find(({ ingredient_id: id }) => id === asked.ingredientId);
   const places = new Map(kinds.map(({ id }, place) => [id, place]));
   const place = places.get(asked.id) ?? places.get(lacked?.library_kind ?? "") ?? -1;
@@ -70,7 +59,6 @@ export function bottleOptions(
   const rank = (level: Level) => {
     const own = places.get(level.library_kind ?? "") ?? -1;
     const likenesses = [
-      suggestedIds.includes(level.ingredient_id),
       kind?.family !== undefined && kinds[own]?.family === kind.family,
       level.group === (kind?.group ?? null),
       foldedWords(`${level.name} ${level.library_kind ?? ""}`).some((word) => words.includes(word)),

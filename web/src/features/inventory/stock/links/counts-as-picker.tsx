@@ -1,5 +1,5 @@
 import { t } from "@lingui/core/macro";
-import { useId, useState } from "react";
+import { useId, useState, type ReactNode } from "react";
 import { Dialog } from "~/components/dialog";
 import { Choice } from "~/components/field";
 import { FilterBar, Search } from "~/components/staff/filter-bar";
@@ -9,28 +9,10 @@ import { useKinds } from "~/lib/kinds";
 import { describeUse } from "~/lib/shelf-additions";
 import { useStockLevels } from "~/lib/stock-levels";
 import { useCountsAs, type Named } from "./counts-as-api";
-import { nameOptions, usualLikeness } from "./counts-as-options";
-import { SEARCH_LENGTH_MAX } from "../kinds/kind-search";
+import { nameOptions } from "./counts-as-options";
+import { SEARCH_LENGTH_MAX } from "../kinds/groups";
 
-const SHOWN_MAX = 8;
-
-export type Likeness = "always" | "stand_in";
-
-/** Asks whether a bottle is the real thing. */
-export function LikenessChoice({ value, onChange }: { value: Likeness; onChange(value: Likeness): void }) {
-  return (
-    <Choice
-      legend={t`Is it the real thing?`}
-      name={useId()}
-      value={value}
-      onChange={onChange}
-      options={[
-        ["always", t`Yes`, t`always pour it`],
-        ["stand_in", t`It makes do`, t`until I have the real thing`],
-      ]}
-    />
-  );
-}
+export const SHOWN_MAX = 8;
 
 interface NamePickerProps {
   bar: string;
@@ -79,31 +61,39 @@ export function NamePicker({ bar, baseUnit, except, onPick }: NamePickerProps) {
   );
 }
 
+type Likeness = "always" | "stand_in";
+
 interface CountsAsDialogProps {
   bar: string;
-  bottle: Named;
+  title: string;
+  /** The preselected answer. */
+  usual: Likeness;
+  /** Lists the names or the bottles to choose from. A tap on one saves it. */
+  children(pick: (bottle: Named, asked: Named) => void): ReactNode;
   onClose(): void;
 }
 
-/** Lets an owner say what one of the bar's bottles counts as. A tap on a name saves it. */
-export function CountsAsDialog({ bar, bottle, onClose }: CountsAsDialogProps) {
-  const level = useStockLevels(bar).data?.find(({ ingredient_id: id }) => id === bottle.id);
-  const [chosen, setChosen] = useState<Likeness | null>(null);
-  const mode = chosen ?? (level ? usualLikeness(level) : "always");
+/** Lets an owner say that a bottle counts as a name, and whether it is the real thing. */
+export function CountsAsDialog({ bar, title, usual, children, onClose }: CountsAsDialogProps) {
+  const [mode, setMode] = useState(usual);
   const { save, isPending } = useCountsAs(bar);
-  const pick = async (asked: Named) => {
+  const pick = async (bottle: Named, asked: Named) => {
     if (!isPending && (await save({ bottle, asked, mode }))) onClose();
   };
   return (
-    <Dialog title={t`${{ bottle: bottle.name }} counts as…`} onClose={onClose}>
+    <Dialog title={title} onClose={onClose}>
       <div className="stack" aria-busy={isPending}>
-        <LikenessChoice value={mode} onChange={setChosen} />
-        <NamePicker
-          bar={bar}
-          baseUnit={level?.available.base_unit}
-          except={[level?.kind ?? "", bottle.name]}
-          onPick={(asked) => void pick(asked)}
+        <Choice
+          legend={t`Is it the real thing?`}
+          name={useId()}
+          value={mode}
+          onChange={setMode}
+          options={[
+            ["always", t`Yes`, t`always pour it`],
+            ["stand_in", t`It makes do`, t`until I have the real thing`],
+          ]}
         />
+        {children((bottle, asked) => void pick(bottle, asked))}
       </div>
     </Dialog>
   );

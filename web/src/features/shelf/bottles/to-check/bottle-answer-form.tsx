@@ -1,6 +1,6 @@
 import { t } from "@lingui/core/macro";
 import { useState } from "react";
-import type { BottleAnswerRequest, BottleQuestionAnswer } from "~/client/types.gen";
+import type { BottleQuestionAnswer } from "~/client/types.gen";
 import { Button } from "~/components/button";
 import { Form } from "~/components/staff/form";
 import { LabelQuestion } from "~/components/staff/label-question";
@@ -9,14 +9,14 @@ import { AbvField } from "~/features/inventory/stock/abv-field";
 import { permilleOf } from "../bottle-fields";
 import { NamePicker } from "~/features/inventory/stock/links/counts-as-picker";
 import type { Named } from "~/features/inventory/stock/links/counts-as-api";
-import { usualAnswer } from "./ranked-api";
+import { usualAnswer, type Answer } from "./ranked-api";
 import styles from "./to-check.module.css";
 
 interface BottleAnswerFormProps {
   bar: string;
   bottle: BottleQuestionAnswer;
   isPending: boolean;
-  onSubmit(answer: BottleAnswerRequest): void;
+  onSubmit(answer: Answer): void;
 }
 
 /** Takes an answer that differs from the usual one. Allergens are declared only if the host has ticked an answer. */
@@ -40,7 +40,7 @@ export function BottleAnswerForm({ bar, bottle, isPending, onSubmit }: BottleAns
     abv_permille: knownAbv,
     abv_is_estimate: isEstimate,
     ...(abv !== "" && { abv_permille: permilleOf(abv), abv_is_estimate: false }),
-    allergens: allergens as BottleAnswerRequest["allergens"],
+    allergens: allergens as Answer["allergens"],
     ...(asksKind && kind !== null && { kind: kind.id }),
   };
   if (asksKind && kind === null)

@@ -1,17 +1,17 @@
 import { plural, t } from "@lingui/core/macro";
 import { useState } from "react";
-import type { BottleAnswerRequest, BottleOfferAnswer, BottleQuestionAnswer } from "~/client/types.gen";
+import type { BottleOfferAnswer, BottleQuestionAnswer } from "~/client/types.gen";
 import { Button } from "~/components/button";
 import { showFailure } from "~/components/staff/failure-toast";
 import { ListRow } from "~/components/staff/list";
 import { Hint } from "~/components/staff/section";
 import { useUndoToast } from "~/components/staff/undo-toast";
 import { ALLERGENS, describeAllergens } from "~/lib/allergens";
-import { describeAlcohol } from "~/lib/label";
+import { formatAbv } from "~/lib/label";
 import { useAddToShelf } from "~/lib/shelf-additions";
 import { useCountsAs } from "~/features/inventory/stock/links/counts-as-api";
 import { BottleAnswerForm } from "./bottle-answer-form";
-import { keyOfOffer, useAnswers, usualAnswer } from "./ranked-api";
+import { keyOfOffer, useAnswers, usualAnswer, type Answer } from "./ranked-api";
 
 interface BottleQuestionProps {
   bar: string;
@@ -20,11 +20,14 @@ interface BottleQuestionProps {
   dismiss(keys: readonly string[]): void;
 }
 
+export function describeAllergenSource(): string {
+  return t`Allergens are model-labelled: an AI suggested them, and nobody has checked. Read your labels.`;
+}
+
 function describeBottle(bottle: BottleQuestionAnswer): string {
-  const { abv_permille: abv, typical_allergens: usual, kind_name: kind } = bottle;
+  const { typical_allergens: usual, kind_name: kind } = bottle;
   return [
     bottle.asks_kind && (kind === null ? t`Unknown kind` : `${kind}?`),
-    abv !== null && (abv > 0 || bottle.asks_kind) && describeAlcohol(abv, false, bottle.abv_is_estimate),
     usual !== null && (describeAllergens(usual, ALLERGENS) || t`No allergens`),
   ]
     .filter(Boolean)
@@ -33,13 +36,13 @@ function describeBottle(bottle: BottleQuestionAnswer): string {
 
 const nameLacking = (bottle: BottleQuestionAnswer) => (bottle.is_declared ? t`Enter ABV` : t`Enter allergens`);
 
-/** A bottle's one question: what it counts as, how strong it is, and what its label lists. */
+/** The one question about a bottle or garnish: what it counts as, how strong it is, and what its label lists. */
 export function BottleQuestion({ bar, bottle, hiddenCount, dismiss }: BottleQuestionProps) {
   const [isOpen, setIsOpen] = useState(false);
   const [answers, confirm] = [useAnswers(bar), useUndoToast(bar)];
-  const { name, kind, asks_kind: asksKind, asks_label: asksLabel } = bottle;
+  const { name, kind, abv_permille: abv, asks_kind: asksKind, asks_label: asksLabel } = bottle;
   // The row is gone by the time the list has reloaded, so the callbacks of `mutate` would not run.
-  const save = (answer: BottleAnswerRequest) =>
+  const save = (answer: Answer) =>
     void answers.save([answer]).then((undo) => {
       setIsOpen(false);
       return confirm(t`${bottle.name}: saved.`, undo);
@@ -57,7 +60,10 @@ export function BottleQuestion({ bar, bottle, hiddenCount, dismiss }: BottleQues
   const effect = hiddenCount > 0 && plural(hiddenCount, { one: "in # drink", other: "in # drinks" });
   return (
     <ListRow
-      title={name}
+      // The host also checks the ABV, which may be the kind's usual one and not the brand's.
+      title={
+        asksLabel && abv !== null && (abv > 0 || asksKind) ? `${name} ${formatAbv(abv, bottle.abv_is_estimate)}` : name
+      }
       detail={asksLabel && [describeBottle(bottle), effect].filter(Boolean).join(" · ")}
       target={asksLabel && { onAction: toggle }}
       end={asksLabel && !isOpen && button}
@@ -84,7 +90,7 @@ function Offer({ bar, bottle, offer, dismiss }: OfferProps) {
           .mutateAsync({ items: [{ ingredient_id: offer.ingredient_id }], mode: "counted" })
           .then(({ text, undo }) => confirm(text, undo), showFailure)
       : countsAs.save({
-          bottle: { id: bottle.ingredient_id, name: bottle.name },
+          bottle: { id: bottle.ingredient_id ?? "", name: bottle.name },
           asked: { id: name, name },
           mode: "always",
         });

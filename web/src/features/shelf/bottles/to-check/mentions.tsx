@@ -3,8 +3,8 @@ import { updateProduct } from "~/client/sdk.gen";
 import type { QuotedFoodAnswer, UncheckedMentionsAnswer } from "~/client/types.gen";
 import { Button, ButtonLink } from "~/components/button";
 import { showFailure } from "~/components/staff/failure-toast";
-import { List, ListRow } from "~/components/staff/list";
-import { Hint, Section } from "~/components/staff/section";
+import { ListRow } from "~/components/staff/list";
+import { Hint } from "~/components/staff/section";
 import { useUndoToast } from "~/components/staff/undo-toast";
 import { nameAllergen } from "~/lib/allergens";
 import { unwrapWrite } from "~/lib/bar-news";
@@ -12,39 +12,25 @@ import { fold } from "~/lib/fold";
 import { joinNames } from "~/lib/lists";
 import { useShelfMutation } from "~/lib/shelf-additions";
 
-interface MentionsProps {
+interface MentionProps {
   bar: string;
-  questions: readonly UncheckedMentionsAnswer[];
+  question: UncheckedMentionsAnswer;
 }
 
-/** Asks about each drink whose texts name alcohol or an allergen that its lines lack. */
-export function Mentions({ bar, questions }: MentionsProps) {
-  if (questions.length === 0) return null;
-  return (
-    <Section
-      title={t`Named, but not in the recipe`}
-      hint={t`Until you answer, these drinks are not shown as alcohol-free or as fully declared.`}
-    >
-      <List>
-        {questions.flatMap(splitByOption).map((question) => (
-          <MentionRow key={`${question.product_id} ${question.name}`} bar={bar} question={question} />
-        ))}
-      </List>
-    </Section>
-  );
-}
-
-/** Gives each option a question of its own, so that an answer about the drink does not cover its options. */
-function splitByOption(question: UncheckedMentionsAnswer): UncheckedMentionsAnswer[] {
+/**
+ * Asks about a drink whose texts name alcohol or an allergen that its lines lack. Each option has a row of its own, so
+ * that an answer about the drink does not cover its options.
+ */
+export function Mentions({ bar, question }: MentionProps) {
   const own = question.mentions.filter((one) => !one.is_option);
   const rows = own.length > 0 ? [{ ...question, mentions: own }] : [];
   for (const one of question.mentions) {
     if (one.is_option) rows.push({ ...question, name: `${question.name} + ${one.name}`, mentions: [one] });
   }
-  return rows;
+  return rows.map((row) => <MentionRow key={row.name} bar={bar} question={row} />);
 }
 
-function MentionRow({ bar, question }: { bar: string; question: UncheckedMentionsAnswer }) {
+function MentionRow({ bar, question }: MentionProps) {
   const { product_id: productId, name: drink, mentions, not_in_drink: answered } = question;
   const confirm = useUndoToast(bar);
   const save = useShelfMutation(async ({ version, foods }: { version: number; foods: QuotedFoodAnswer[] }) => {

@@ -24,6 +24,10 @@ function bottle(name: string, rest: object): Item {
 }
 
 function show(...items: Item[]) {
+  return showList({ items });
+}
+
+function showList(props: { items: Item[]; isStep?: boolean; onClose?(): void }) {
   const sent: unknown[] = [];
   client.setConfig({ baseUrl: "http://bar.test" });
   vi.stubGlobal("fetch", async (request: Request) => {
@@ -32,7 +36,7 @@ function show(...items: Item[]) {
   });
   render(
     <QueryClientProvider client={new QueryClient()}>
-      <RankedList bar="owl" items={items} dismiss={() => {}} onClose={() => {}} />
+      <RankedList bar="owl" dismiss={() => {}} onClose={() => {}} {...props} />
     </QueryClientProvider>,
   );
   return sent;
@@ -48,11 +52,43 @@ it("accepts all usual answers in one request, but no uncertain kind", async () =
 });
 
 it("confirms a name that the catalogue does not know only singly", async () => {
-  const labels = [{ ...LABEL, ingredient_id: "B", name: "B", has_label: true, is_usual: false, typical_allergens: [] }];
-  const sent = show(bottle("A", { is_usual: false }), { type: "labels", on_sale_count: 0, hidden_count: 1, labels });
+  const sent = show(bottle("A", { is_usual: false }));
   expect(screen.queryByRole("button", { name: /^Accept all/ })).toBeNull();
   fireEvent.click(screen.getAllByRole("button", { name: "Matches" })[0]!);
   await waitFor(() => expect(sent).toMatchObject([{ items: [{ ingredient_id: "A", allergens: [] }] }]));
+});
+
+it("declares a garnish as an ingredient to buy", async () => {
+  const sent = show(bottle("Olive", { ingredient_id: null, is_usual: true }), bottle("A", { is_usual: true }));
+  tap("Accept all usual answers (2)");
+  const garnish = { mode: "garnish", items: [{ name: "Olive", allergens: [] }] };
+  await waitFor(() => expect(sent).toMatchObject([{ items: [{ ingredient_id: "A" }] }, garnish]));
+});
+
+it.each([
+  ["Skip for now", []],
+  ["Accept all usual answers (1)", [{ items: [{ ingredient_id: "Gin" }] }]],
+])("goes on after %s, and leaves the other labels undeclared", async (button, expected) => {
+  const items = [bottle("Gin", { is_usual: true }), bottle("Castries", { is_usual: false })];
+  const onClose = vi.fn<() => void>();
+  const sent = showList({ items, isStep: true, onClose });
+  tap(button);
+  await waitFor(() => expect(onClose).toHaveBeenCalled());
+  expect(sent).toMatchObject(expected);
+});
+
+it("keeps an estimate when its allergens are confirmed, until the host enters a figure, even the same", async () => {
+  const sent = show(bottle("Gin", {}), bottle("Rum", {}));
+  tap(/^Gin/);
+  fireEvent.change(screen.getByLabelText("ABV (%)"), { target: { value: "40" } });
+  tap("Save");
+  tap("Matches");
+  await waitFor(() =>
+    expect(sent).toMatchObject([
+      { items: [{ ingredient_id: "Gin", abv_permille: 400, abv_is_estimate: false, allergens: null }] },
+      { items: [{ ingredient_id: "Rum", abv_permille: 400, abv_is_estimate: true, allergens: [] }] },
+    ]),
+  );
 });
 
 it("saves a kind and a strength together, and no allergens that were not ticked", async () => {

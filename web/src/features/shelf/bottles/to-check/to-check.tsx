@@ -1,6 +1,7 @@
 import { plural, t } from "@lingui/core/macro";
-import { lazy, Suspense, useState } from "react";
+import { createContext, lazy, Suspense, useCallback, useEffect, useState, type ReactNode } from "react";
 import { Icon } from "~/components/icon";
+import { useIsHome } from "~/lib/bar-kind";
 import { useIsOwner } from "~/lib/session";
 import { useDismissals } from "./dismissals";
 import { useToCheck, withoutDismissed } from "./ranked-api";
@@ -27,7 +28,7 @@ function OwnersLine({ bar, isOnlyIfHidden }: ToCheckProps) {
   if (listed === undefined) return null;
   const items = withoutDismissed(listed.items, dismissed);
   const [count, hiddenCount] = [items.length, listed.hidden_drink_count];
-  const mentionCount = items.flatMap((item) => item.mentions ?? []).length;
+  const mentionCount = items.filter((item) => item.mention).length;
   if (isOpen && count === 0) setIsOpen(false);
   if (count === 0) return null;
   const effect =
@@ -56,4 +57,34 @@ function OwnersLine({ bar, isOnlyIfHidden }: ToCheckProps) {
       <Suspense>{isOpen && <RankedList {...{ bar, items, dismiss }} onClose={() => setIsOpen(false)} />}</Suspense>
     </>
   );
+}
+
+/** Asks about the labels of drinks that have just gone on sale, and resolves once the host has answered or skipped. */
+export const CheckLabels = createContext(() => Promise.resolve());
+
+/** Provides `CheckLabels` at home. It is above the button that adds the drinks, which is gone by then. */
+export function LabelChecks({ bar, children }: { bar: string; children: ReactNode }) {
+  const [step, setStep] = useState<{ onClose(): void } | null>(null);
+  const isHome = useIsHome(bar);
+  const check = useCallback(async () => {
+    if (isHome) await new Promise<void>((resolve) => setStep({ onClose: resolve }));
+    setStep(null);
+  }, [isHome]);
+  return (
+    <CheckLabels value={check}>
+      {children}
+      <Suspense>{step && <LabelStep bar={bar} {...step} />}</Suspense>
+    </CheckLabels>
+  );
+}
+
+function LabelStep({ bar, onClose }: { bar: string; onClose(): void }) {
+  const { data, isFetching } = useToCheck(bar);
+  const { dismissed, dismiss } = useDismissals(bar);
+  const items = withoutDismissed(data?.items ?? [], dismissed).filter((item) => item.hidden_count > 0);
+  const isDone = items.length === 0 && !isFetching;
+  useEffect(() => {
+    if (isDone) onClose();
+  }, [isDone, onClose]);
+  return items.length > 0 && <RankedList isStep {...{ bar, items, dismiss, onClose }} />;
 }

@@ -1,4 +1,4 @@
-"""Staff routes for recipes that ask for a kind, such as gin, instead of one bottle."""
+"""The staff route that lists the kinds that a recipe can ask for, such as gin."""
 
 from typing import Annotated, NotRequired, TypedDict
 
@@ -37,13 +37,6 @@ class KindsAnswer(TypedDict):
     kinds: list[KindAnswer]
 
 
-class TiedClassicsAnswer(TypedDict):
-    """The names of a home bar's classics whose recipes name only particular bottles, or ask for a
-    kind that has run out while a close relative is in stock."""
-
-    drinks: list[str]
-
-
 @router.on("GET /bars/{bar}/kinds", "List kinds of bottle", "The kinds")
 async def list_kinds(
     bar: BarRef,
@@ -53,32 +46,12 @@ async def list_kinds(
     language: Annotated[Language, Query(description="Language of the names.")] = "en",
 ) -> At[KindsAnswer]:
     """Lists what the `kind` of a recipe line can be."""
-    found = await services.recipe_kinds.of_bar(caller, bar, intent)
+    found = await services.shelves.kinds(caller, bar, intent)
     linked = filter(found.value.on_label, found.value.own_kinds())
     names = dict.fromkeys((*library().kinds, *found.value.bottles, *linked))
     return found.to(
         lambda kinds: KindsAnswer(kinds=[_kind_answer(name, kinds, language) for name in names])
     )
-
-
-@router.on("GET /bars/{bar}/classics/kinds", "List classics that are tied to brands", "The drinks")
-async def list_tied_classics(
-    bar: BarRef, caller: PinOrKey, intent: OwnRead, services: WithServices
-) -> At[TiedClassicsAnswer]:
-    """Owners only. Lists the drinks that a POST to this path would change. A venue has none."""
-    found = await services.recipe_kinds.tied_classics(caller, bar, intent)
-    return found.to(lambda names: TiedClassicsAnswer(drinks=names))
-
-
-@router.on("POST /bars/{bar}/classics/kinds", "Let classics use any brand", "The changed drinks")
-async def free_classics(
-    bar: BarRef, caller: PinOrKey, intent: OwnRead, services: WithServices
-) -> At[TiedClassicsAnswer]:
-    """Owners only. Each line that the classic calls for then asks for its bottle's kind. Amounts,
-    added ingredients, kept bottles and a bottle that was chosen for one drink stay as they are. The
-    bottle that most classics name is poured first. Not atomic, but safe to repeat."""
-    freed = await services.recipe_kinds.free_classics(caller, bar, intent)
-    return freed.to(lambda names: TiedClassicsAnswer(drinks=names))
 
 
 def _kind_answer(name: str, kinds: RecognisedKinds, language: Language) -> KindAnswer:
