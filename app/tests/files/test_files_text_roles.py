@@ -8,8 +8,8 @@ from hypothesis import strategies as st
 
 from bitebyte.classics.library import library
 from bitebyte.files.menus.pasted_recipes import PastedText, read_pasted
+from bitebyte.files.menus.recipe_foods import ends_in_food
 from bitebyte.files.menus.recipe_text import read_recipe_text
-from bitebyte.files.menus.text_foods import ends_in_food
 from bitebyte.files.menus.text_words import Role
 
 PAGE = (

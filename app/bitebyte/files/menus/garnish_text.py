@@ -15,7 +15,7 @@ from bitebyte.files.measures.ingredient_text import (
 )
 from bitebyte.files.measures.numbers import ARTICLES
 from bitebyte.files.measures.words import DESCRIPTIONS, SILENT
-from bitebyte.files.menus.text_foods import is_liquid
+from bitebyte.files.menus.recipe_foods import is_liquid
 from bitebyte.files.menus.text_words import VERBS, any_of, is_sentence, mentions, starts_with
 from bitebyte.files.tables.headers import words_of
 

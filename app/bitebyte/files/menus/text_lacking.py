@@ -10,8 +10,8 @@ from bitebyte.files.measures.ingredient_text import split_ingredient
 from bitebyte.files.measures.parser import is_same_amount
 from bitebyte.files.measures.stated_amounts import amounts_in
 from bitebyte.files.menus.garnish_text import stems, without_garnish
+from bitebyte.files.menus.recipe_foods import foods_in
 from bitebyte.files.menus.recipe_lines import is_ice, is_never_stocked
-from bitebyte.files.menus.text_foods import foods_in
 from bitebyte.files.menus.text_lines import TextLine
 from bitebyte.files.menus.text_list import FORMS
 from bitebyte.files.menus.text_sentences import (

@@ -18,9 +18,9 @@ from bitebyte.files.measures.ingredient_text import (
     split_list,
 )
 from bitebyte.files.menus.front_matter import Field, FrontMatter, Value
+from bitebyte.files.menus.recipe_foods import ends_in_food, foods_in
 from bitebyte.files.menus.recipe_lines import is_never_stocked
 from bitebyte.files.menus.recipe_yield import read_servings
-from bitebyte.files.menus.text_foods import ends_in_food, foods_in
 from bitebyte.files.menus.text_sentences import split_alternative, split_comment, spread_amounts
 from bitebyte.files.menus.text_words import (
     COUNTED,

@@ -13,11 +13,11 @@ from bitebyte.files.menus.external_recipes import take_recipes
 from bitebyte.files.menus.menu_builder import MenuBuilder
 from bitebyte.files.menus.parsed_menu import ParsedMenu
 from bitebyte.files.menus.pasted_recipes import unsized_measure
+from bitebyte.files.menus.recipe_foods import ends_in_food, food_at_end
 from bitebyte.files.menus.recipe_lines import ReadOptions
 from bitebyte.files.menus.recipe_text import RecipeText, read_recipe_text
 from bitebyte.files.menus.recipe_yield import volume_ul
 from bitebyte.files.menus.table_menu import parse_csv
-from bitebyte.files.menus.text_foods import ends_in_food, food_at_end
 from bitebyte.files.menus.text_lines import TEXT_LINES_MAX, numbered_lines
 from bitebyte.files.menus.text_words import SECTIONS, ends_with, split_price
 from bitebyte.files.tables.headers import read_heading, words_of

@@ -15,7 +15,7 @@ from bitebyte.domain.kernel.names import fold
 from bitebyte.domain.menu.product_details import WORDS_LENGTH_MAX
 from bitebyte.files.measures.ingredient_text import is_recipe_line, split_ingredient
 from bitebyte.files.menus.flag_columns import suggests_allergens
-from bitebyte.files.menus.text_foods import ends_in_food, foods_in
+from bitebyte.files.menus.recipe_foods import ends_in_food, foods_in
 from bitebyte.files.menus.text_lacking import Listed
 from bitebyte.files.menus.text_lines import BOLD, TextLine, is_marked_name, names_part
 from bitebyte.files.menus.text_list import repeats

@@ -12,8 +12,8 @@ from bitebyte.files.measures.ingredient_text import (
     split_ingredient,
 )
 from bitebyte.files.measures.numbers import NUMBER_WORDS
+from bitebyte.files.menus.recipe_foods import ends_in_food, foods_in
 from bitebyte.files.menus.recipe_lines import is_never_stocked
-from bitebyte.files.menus.text_foods import ends_in_food, foods_in
 from bitebyte.files.menus.text_words import VERBS, any_of, starts_with
 from bitebyte.files.vocabulary import word_table
 

@@ -2,7 +2,7 @@
 
 from typing import Final
 
-from bitebyte.files.menus.text_foods import ends_in_food, is_classic_drink
+from bitebyte.files.menus.recipe_foods import ends_in_food, is_classic_drink
 from bitebyte.files.menus.text_lines import BOLD, TextLine, is_marked_name, names_part
 from bitebyte.files.menus.text_titles import is_credit, read_title
 from bitebyte.files.menus.text_words import (

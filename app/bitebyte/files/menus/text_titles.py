@@ -3,7 +3,7 @@
 import re
 from typing import Final, NamedTuple
 
-from bitebyte.files.menus.text_foods import ends_in_food, is_classic_drink
+from bitebyte.files.menus.recipe_foods import ends_in_food, is_classic_drink
 from bitebyte.files.menus.text_sentences import yield_in
 from bitebyte.files.menus.text_words import (
     CREDITS,
