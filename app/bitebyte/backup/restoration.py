@@ -47,13 +47,6 @@ ReadLater = Callable[[BackupStore, Restored, str, Identity], Awaitable[LaterAcce
 """Reads the history after a restore point. It may leave a half-restored state at the DSN."""
 
 
-async def choose_backup(
-    store: BackupStore, backup_id: str | None, until: RestoreTarget
-) -> BackupName:
-    """Returns the first result of `choose_backups`."""
-    return (await choose_backups(store, backup_id, until))[0]
-
-
 async def choose_backups(
     store: BackupStore, backup_id: str | None, until: RestoreTarget, lineage_id: str | None = None
 ) -> tuple[BackupName, ...]:
@@ -156,33 +149,14 @@ def _not_found(
     )
 
 
-async def restore_first_intact(
-    store: BackupStore,
-    names: Sequence[BackupName],
-    *,
-    until: RestoreTarget,
-    dsn: str,
-    new: Identity,
-    allow_partial: bool,
-    is_named: bool,
-    read_later: ReadLater,
-    replaces_unfinished: bool = False,
+async def first_intact(
+    names: Sequence[BackupName], restore_one: Callable[[BackupName], Awaitable[Restored]]
 ) -> Restored:
-    """Tries `restore` on each name, skipping damaged backups: an older one plus the log will do."""
+    """Restores each name in turn, skipping damaged backups: an older one plus the log will do."""
     skipped: list[str] = []
     for name in names:
         try:
-            restored = await restore(
-                store,
-                name,
-                until=until,
-                dsn=dsn,
-                new=new,
-                allow_partial=allow_partial,
-                is_named=is_named,
-                read_later=read_later,
-                replaces_unfinished=replaces_unfinished,
-            )
+            restored = await restore_one(name)
         except LogGap as error:
             error.args = ("; ".join((*skipped, str(error))),)
             raise

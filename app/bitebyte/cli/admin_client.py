@@ -1,5 +1,6 @@
 """The command line's client for the admin API, with retries and failover between nodes."""
 
+import contextlib
 import ssl
 import threading
 import time
@@ -116,11 +117,9 @@ class AdminClient:
             raise Refused("no_answer", str(error)) from None
 
     def _look(self, url: str, path: str) -> Answer | None:
-        try:
-            answer = call(url, "GET", path, timeout_s=LOOK_S_MAX, tls=self._tls)
-        except Unreachable:
-            return None
-        return answer if answer.status == 200 else None
+        with contextlib.suppress(Refused):
+            return self.ask_node(url, path)
+        return None
 
     def _call(self, url: str, method: str, path: str, body: object) -> Answer:
         node_s = max(0.5, min(CALL_S_MAX, self.left_s))

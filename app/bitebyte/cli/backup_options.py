@@ -143,6 +143,16 @@ def given_database(
 
 
 @contextlib.asynccontextmanager
+async def own_server(data_dir: Path) -> AsyncGenerator[str]:
+    """Starts PostgreSQL and yields its DSN. Raises RepositoryError, also if a node is using it."""
+    server = await EmbeddedPostgres.start(data_dir)
+    try:
+        yield server.dsn
+    finally:
+        await server.stop()
+
+
+@contextlib.asynccontextmanager
 async def scratch_server(database: GivenDatabase) -> AsyncGenerator[str]:
     """Yields the DSN of a server for a test restore: the node's server, or a temporary one if this
     machine has no bar."""
@@ -152,11 +162,8 @@ async def scratch_server(database: GivenDatabase) -> AsyncGenerator[str]:
         return
     with tempfile.TemporaryDirectory(prefix="bitebyte-") as folder:
         os.chmod(folder, 0o711)  # As root, the server may run as another user.
-        server = await EmbeddedPostgres.start(Path(folder))
-        try:
-            yield server.dsn
-        finally:
-            await server.stop()
+        async with own_server(Path(folder)) as dsn:
+            yield dsn
 
 
 class ChosenStore(NamedTuple):

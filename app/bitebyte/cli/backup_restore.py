@@ -8,6 +8,7 @@ import tempfile
 import time
 from collections.abc import AsyncGenerator, Generator
 from datetime import UTC, datetime, timedelta
+from functools import partial
 from pathlib import Path
 from typing import Annotated, Final
 
@@ -25,6 +26,7 @@ from bitebyte.cli.backup_options import (
     Store,
     given_database,
     open_store,
+    own_server,
     run_backup_command,
     store_to_restore,
 )
@@ -40,18 +42,18 @@ from bitebyte.home.container import is_in_container
 from bitebyte.home.folder import FolderError, database_dir, read_identity, write_identity
 from bitebyte.home.folder import Identity as HomeIdentity
 from bitebyte.home.names import machine_name
+lazy from bitebyte.backup import restoration
 lazy from bitebyte.backup.errors import AmbiguousLineage
 lazy from bitebyte.backup.formats import BackupName, lineage_id
 lazy from bitebyte.backup.key_archive import read_archived_keys
 lazy from bitebyte.backup.name_archive import read_local_name
 lazy from bitebyte.backup.reading import RestoreTarget
-lazy from bitebyte.backup.restoration import Restored, choose_backups, restore_first_intact
+lazy from bitebyte.backup.restoration import Restored, choose_backups, first_intact
 lazy from bitebyte.backup.store import BackupStore
 lazy from bitebyte.main.later_access import read_later_access
 lazy from bitebyte.main.restore_cleanup import RestoreCleanup, clean_up_restore, describe_lockout
 lazy from bitebyte.main.restore_secrets import Rekeying
 lazy from bitebyte.repository.database import new_random_id
-lazy from bitebyte.repository.postgres.embedded import EmbeddedPostgres
 lazy from bitebyte.repository.types import Identity
 lazy from bitebyte.service.kernel.encryption_keys import SealingKeys
 
@@ -135,9 +137,9 @@ def restore(
         archived = await read_archived_keys(place)
         rekeying = Rekeying(archived, own=archived if database.home is None else SealingKeys())
         async with empty_database(database) as dsn:
-            restored = await restore_first_intact(
+            restore_one = partial(
+                restoration.restore,
                 place,
-                chosen,
                 until=moment,
                 dsn=dsn,
                 new=new,
@@ -146,6 +148,7 @@ def restore(
                 read_later=read_later_access,
                 replaces_unfinished=True,
             )
+            restored = await first_intact(chosen, restore_one)
             settled = await clean_up_restore(dsn, rekeying)
             local_name = await read_local_name(place, restored.backup.cluster_id)
         is_shared = False
@@ -190,11 +193,8 @@ async def empty_database(database: GivenDatabase) -> AsyncGenerator[str]:
         return
     assert database.data_dir is not None, "one of both is there"
     with new_folder(database.data_dir) as making:
-        server = await EmbeddedPostgres.start(making)
-        try:
-            yield server.dsn
-        finally:
-            await server.stop()
+        async with own_server(making) as dsn:
+            yield dsn
 
 
 @contextlib.contextmanager

@@ -25,34 +25,18 @@ PORT_BASE_MAX = 65_536 - len(NODE_NAMES)
 SITE_DIR_DEFAULT = Path("web/dist")
 
 
+def _first_port(purpose: str) -> object:
+    text = f"{purpose} port of node-1; the other nodes use the next two."
+    return typer.Option(ge=1, le=PORT_BASE_MAX, description=text)
+
+
 def demo(
     data: Annotated[
         Path, typer.Option(description="Folder for the nodes' databases, kept between runs.")
     ] = Path("data/demo"),
-    http_port: Annotated[
-        int,
-        typer.Option(
-            ge=1,
-            le=PORT_BASE_MAX,
-            description="Site and API port of node-1; the other nodes use the next two.",
-        ),
-    ] = HTTP_PORT_DEFAULT,
-    peer_port: Annotated[
-        int,
-        typer.Option(
-            ge=1,
-            le=PORT_BASE_MAX,
-            description="Peer port of node-1; the other nodes use the next two.",
-        ),
-    ] = PEER_PORT_DEFAULT,
-    admin_port: Annotated[
-        int,
-        typer.Option(
-            ge=1,
-            le=PORT_BASE_MAX,
-            description="Admin API port of node-1; the other nodes use the next two.",
-        ),
-    ] = ADMIN_PORT_DEFAULT,
+    http_port: Annotated[int, _first_port("Site and API")] = HTTP_PORT_DEFAULT,
+    peer_port: Annotated[int, _first_port("Peer")] = PEER_PORT_DEFAULT,
+    admin_port: Annotated[int, _first_port("Admin API")] = ADMIN_PORT_DEFAULT,
     site_dir: Annotated[
         Path,
         typer.Option(

@@ -1,4 +1,4 @@
-"""`bitebyte doctor`: collects this machine's readings, then prints problems and their fixes."""
+"""`bitebyte doctor`: examines this machine, then prints problems and their fixes."""
 
 import inspect
 import os
@@ -13,7 +13,7 @@ import typer
 
 from bitebyte import __version__
 from bitebyte.cli.errors import FAILED, USAGE, fail
-from bitebyte.cli.home_options import data_folder
+from bitebyte.cli.home_options import AdminPort, Listen, PeerPort, data_folder
 from bitebyte.cli.node import node_parameters
 from bitebyte.cli.site_options import choose_site_settings, trusting_home_ca_bundle
 from bitebyte.cli.status import EVERYWHERE
@@ -34,13 +34,11 @@ from bitebyte.home.site_settings import (
     read_site_settings,
 )
 from bitebyte.transport import PeerTls, SiteTls
-lazy from bitebyte.doctor import machine, probes
+lazy from bitebyte.doctor import checks, machine, probes
+lazy from bitebyte.doctor.backup_checks import judge_backups
 lazy from bitebyte.doctor.backup_store import read_backup_store
-lazy from bitebyte.doctor.checks import examine
 lazy from bitebyte.doctor.oidc import check_provider, compare_machine
-lazy from bitebyte.doctor.probes import ask_own
 lazy from bitebyte.doctor.public_url import check_public_url
-lazy from bitebyte.doctor.readings import Readings
 lazy from bitebyte.service.accounts.oidc_provider import OidcSettings
 
 COLOURS: Final = {
@@ -87,13 +85,9 @@ def doctor(
             readable=False, description="Same as for `serve`.  [default: ~/.local/share/bitebyte]"
         ),
     ] = None,
-    listen: Annotated[str, typer.Option(description="Same as for `serve`.")] = LISTEN_DEFAULT,
-    peer_port: Annotated[
-        int, typer.Option(ge=1, le=65_535, description="Same as for `serve`.")
-    ] = 7080,
-    admin_port: Annotated[
-        int, typer.Option(ge=1, le=65_535, description="Same as for `serve`.")
-    ] = 9080,
+    listen: Listen = LISTEN_DEFAULT,
+    peer_port: PeerPort = 7080,
+    admin_port: AdminPort = 9080,
     url: Annotated[
         list[str] | None,
         typer.Option(
@@ -185,7 +179,7 @@ def _running_site(folder: Path, cluster_id: str) -> Address | None:
     site = Address.parse(url.removeprefix("http://"))
     if site.port == Address.parse(LISTEN_DEFAULT).port and site.is_loopback:
         return None
-    if ask_own(url, cluster_id) is None:
+    if probes.ask_own(url, cluster_id) is None:
         return None
     return Address(host="0.0.0.0", port=site.port) if site.host == "127.0.0.1" else site
 
@@ -231,45 +225,46 @@ def _certificates(config: NodeConfig) -> Iterator[tuple[str, PeerTls | SiteTls]]
         yield "site", SiteTls(config.site_certificate_file, config.site_key_file)
 
 
-def _examine(patient: DoctorTarget, urls: list[str]) -> tuple[Finding, ...]:
-    memory_bytes, free_memory_bytes = machine.read_memory()
+def _examine(patient: DoctorTarget, urls: list[str]) -> Iterator[Finding]:
+    """Yields the findings in the order in which a user would troubleshoot."""
     own = None
     if patient.cluster_id is not None:
         own = probes.ask_own(_urls(patient, local=True)[0], patient.cluster_id)
-    public_site = ()
-    if own is not None and patient.public_url is not None:
-        public_site = check_public_url(patient.public_url, own.cluster_id)
+    yield from _examine_machine(patient, is_running=own is not None)
+    if own is not None:
+        yield from checks.judge_running_bar(own, __version__)
+    else:
+        for flag, address in patient.listens:
+            yield checks.judge_port(
+                flag, str(address), machine.try_port(address.host, address.port)
+            )
+    if backups := _backups(patient, None if own is None else own.state.index):
+        yield judge_backups(backups, is_running=own is not None)
+    for name, files in patient.certificates:
+        yield probes.check_certificate(name, files)
     with ThreadPoolExecutor(LOOKS_MAX) as pool:
-        reaching = [
-            pool.submit(probes.reach, name, address.host, address.port)
-            for name, address in patient.peers
+        peers = [
+            pool.submit(probes.check_peer, name, at.host, at.port) for name, at in patient.peers
         ]
-        others = pool.map(probes.ask_other, urls)
-    return examine(
-        Readings(
-            volume=None if patient.folder is None else machine.read_volume(patient.folder),
-            database=None if patient.data_dir is None else machine.read_database(patient.data_dir),
-            memory_bytes=memory_bytes,
-            free_memory_bytes=free_memory_bytes,
-            is_clock_kept=machine.is_clock_kept(),
-            timezone=patient.timezone,
-            own_version=__version__,
-            own=own,
-            ports=tuple(
-                machine.try_port(flag, address.host, address.port)
-                for flag, address in (patient.listens if own is None else ())
-            ),
-            phone_urls=_phone_urls(patient),
-            certificates=tuple(
-                probes.read_certificate(name, files) for name, files in patient.certificates
-            ),
-            peers=tuple(one.result() for one in reaching),
-            others=tuple(others),
-            backups=_backups(patient, None if own is None else own.state.index),
-            wsl_networking=machine.read_wsl_networking(),
-            public_url_findings=public_site,
-        )
-    )
+        others = [pool.submit(probes.check_other, url, own) for url in urls]
+    yield from (peer.result() for peer in peers)
+    yield from (finding for other in others for finding in other.result())
+    if own is not None and patient.public_url is not None:
+        yield from check_public_url(patient.public_url, own.cluster_id)
+    yield checks.judge_phones(_phone_urls(patient), machine.read_wsl_networking())
+
+
+def _examine_machine(patient: DoctorTarget, *, is_running: bool) -> Iterator[Finding]:
+    if patient.folder is not None:
+        yield from checks.judge_volume(machine.read_volume(patient.folder))
+    if patient.data_dir is not None:
+        yield checks.judge_database(machine.read_database(patient.data_dir))
+    if (memory := machine.read_memory()) is not None:
+        yield checks.judge_memory(*memory, is_running=is_running)
+    if (is_kept := machine.is_clock_kept()) is not None:
+        yield checks.judge_clock(is_kept=is_kept)
+    if patient.timezone is not None:
+        yield checks.judge_timezone(patient.timezone)
 
 
 def _examine_oidc(patient: DoctorTarget, urls: list[str]) -> tuple[Finding, ...]:

@@ -7,7 +7,7 @@ from typing import Annotated, Final
 
 import typer
 
-from bitebyte.cli.admin_client import AdminClient, Refused, Unknown, pause
+from bitebyte.cli.admin_client import Refused, Unknown, pause
 from bitebyte.cli.errors import fail
 from bitebyte.cli.home_node import LOOK_INTERVAL_S
 from bitebyte.cli.home_options import Data, data_folder
@@ -139,7 +139,8 @@ def _see_in(bar: RunningBar, name: str, member_id: str, replaced: str | None) ->
     silent_since_s = time.monotonic()
     is_told = False
     while True:
-        seen = _look(client)
+        answer = client.ask_all(MEMBERS_PATH).get(bar.running.admin_url)
+        seen = None if answer is None else parse_roster(answer.body)
         row = None if seen is None else seen.member(member_id)
         if seen is not None and row is not None:
             if row.state == "voter" and (replaced is None or seen.member(replaced) is None):
@@ -159,8 +160,3 @@ def _see_in(bar: RunningBar, name: str, member_id: str, replaced: str | None) ->
                 f"{name} has not caught up in time; it becomes a full member as soon as it does"
             )
         pause(LOOK_INTERVAL_S)
-
-
-def _look(client: AdminClient) -> Roster | None:
-    answers = client.ask_all(MEMBERS_PATH)
-    return next((parse_roster(answer.body) for answer in answers.values()), None)

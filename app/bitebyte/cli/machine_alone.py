@@ -2,14 +2,15 @@
 
 import shlex
 from pathlib import Path
-from typing import Annotated, Final
+from typing import Final
 
 import msgspec
 import typer
 
-from bitebyte.cli.backup_options import PasswordFile, Store
+from bitebyte.cli.backup_options import PasswordFile, Store, own_server
 from bitebyte.cli.errors import fail
 from bitebyte.cli.home_options import Data, data_folder
+from bitebyte.cli.recover import Confirm
 from bitebyte.cli.running_bar import own_command
 from bitebyte.cli.stop_signals import run_cancelling_on_sigterm
 from bitebyte.home.backups import read_backups
@@ -24,7 +25,6 @@ from bitebyte.home.folder import (
 lazy from bitebyte.cli.recovery_offer import GivenStore, accept_offer, make_offer
 lazy from bitebyte.repository.errors import RepositoryError
 lazy from bitebyte.repository.maintenance.recovery import inspect
-lazy from bitebyte.repository.postgres.embedded import EmbeddedPostgres
 
 WARNING: Final = """\
 {name} would become the bar's only machine.
@@ -48,12 +48,7 @@ DONE: Final = """\
 
 
 def alone(
-    confirm: Annotated[
-        str | None,
-        typer.Option(
-            description="Confirmation code, printed when you run this command without --confirm."
-        ),
-    ] = None,
+    confirm: Confirm = None,
     data: Data = None,
     store: Store = None,
     password_file: PasswordFile = None,
@@ -88,9 +83,8 @@ async def _go_on(
     folder: Path, identity: Identity, confirm: str | None, backups: GivenStore, options: str
 ) -> str:
     """Recovers, or only reports without `confirm`. Returns the output. Raises RepositoryError."""
-    server = await EmbeddedPostgres.start(database_dir(folder))
-    try:
-        report = await inspect(server.dsn)
+    async with own_server(database_dir(folder)) as dsn:
+        report = await inspect(dsn)
         now = report.identity
         if (now.cluster_id, now.member_id) == (identity.cluster_id, identity.member_id):
             if report.conf_state.voters == (now.member_id,):
@@ -105,12 +99,10 @@ async def _go_on(
                     index=report.last_index,
                     command=f"{own_command()} machine alone {confirming}",
                 )
-            now = await accept_offer(server.dsn, confirm, backups)
+            now = await accept_offer(dsn, confirm, backups)
         # If the ids differed, an earlier run recovered the database but did not get to this step.
         identity = msgspec.structs.replace(
             identity, cluster_id=now.cluster_id, member_id=now.member_id
         )
         write_identity(folder, identity)
         return DONE.format(name=now.name)
-    finally:
-        await server.stop()

@@ -8,7 +8,7 @@ import msgspec
 import typer
 
 from bitebyte.cli.admin_client import AsJson
-from bitebyte.cli.backup_options import PasswordFile, Store
+from bitebyte.cli.backup_options import PasswordFile, Store, own_server
 from bitebyte.cli.errors import USAGE, fail
 from bitebyte.cli.outcome import print_json
 from bitebyte.cli.stop_signals import run_cancelling_on_sigterm
@@ -16,7 +16,6 @@ lazy from bitebyte.api.admin.log_summaries import describe_entry
 lazy from bitebyte.cli.recovery_offer import GivenStore, accept_offer, make_offer
 lazy from bitebyte.repository.errors import RepositoryError
 lazy from bitebyte.repository.maintenance.recovery import inspect
-lazy from bitebyte.repository.postgres.embedded import EmbeddedPostgres
 
 DataDir = Annotated[
     Path | None,
@@ -76,11 +75,8 @@ def recover(
             await run(database_dsn_file.read_text(encoding="utf-8").strip())
             return
         assert data_dir is not None, "one of both was given"
-        server = await EmbeddedPostgres.start(data_dir)
-        try:
-            await run(server.dsn)
-        finally:
-            await server.stop()
+        async with own_server(data_dir) as dsn:
+            await run(dsn)
 
     try:
         run_cancelling_on_sigterm(with_server())

@@ -40,8 +40,8 @@ NOBODY = (
     "`bitebyte doctor` on their machines"
 )
 
-HEADINGS = ("node", "role", "vote", "health", "lag", "applied", "commit", "progress", "version")
-NUMBERS = frozenset(("lag", "applied", "commit", "progress"))
+HEADINGS = ("node", "role", "vote", "health", "lag", "applied", "commit", "version")
+NUMBERS = frozenset(("lag", "applied", "commit"))
 
 URLS_MAX = 32
 """Limits the number of threads, since each URL is queried in its own."""
@@ -177,16 +177,8 @@ def _cells(member: MemberReport, report: ClusterReport) -> tuple[str | Text, ...
         _number(member.lag),
         _number(member.applied_index),
         _number(member.commit_index),
-        _progress(member),
         member.version or "?",
     )
-
-
-def _progress(member: MemberReport) -> str:
-    """Returns the percentage of committed entries that the member has applied."""
-    if member.applied_index is None or member.lag is None:
-        return "?"
-    return f"{100 * member.applied_index // max(1, member.applied_index + member.lag)} %"
 
 
 def _number(value: int | None) -> str:

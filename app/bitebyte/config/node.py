@@ -5,7 +5,7 @@ Each setting is both a flag of `bitebyte node` and an environment variable (`--h
 """
 
 import re
-from collections.abc import Iterable, Iterator
+from collections.abc import Callable, Iterable, Iterator
 from fnmatch import fnmatchcase
 from ipaddress import IPv4Network, IPv6Network, ip_network
 from pathlib import Path
@@ -16,6 +16,7 @@ from pydantic import (
     AliasChoices,
     AnyHttpUrl,
     AwareDatetime,
+    BeforeValidator,
     Field,
     IPvAnyAddress,
     ValidationError,
@@ -63,6 +64,19 @@ def _standard(own: str, standard: str) -> AliasChoices:
     return AliasChoices(f"BITEBYTE_{own}", standard)
 
 
+def _each(parse: Callable[[str], object]) -> BeforeValidator:
+    """Parses a repeatable setting: the values of its flag, or its comma-separated variable."""
+
+    def parse_all(value: str | Iterable[object]) -> tuple[object, ...]:
+        items = filter(None, value.split(",")) if isinstance(value, str) else value
+        return tuple(item if isinstance(item, Member) else parse(str(item)) for item in items)
+
+    return BeforeValidator(parse_all)
+
+
+_ADDRESS = BeforeValidator(lambda value: Address.parse(value) if isinstance(value, str) else value)
+
+
 class ConfigProblems(Exception):
     """The configuration is invalid. The message lists every problem, one per line."""
 
@@ -92,7 +106,7 @@ class NodeConfig(BaseSettings):
     Chosen at random when the cluster is created. Must be the same on all members.
     """
 
-    member: Annotated[tuple[Member, ...], NoDecode] = ()
+    member: Annotated[tuple[Member, ...], NoDecode, _each(Member.parse)] = ()
     """A member as name=id@host:port. Repeat for each member, including this one.
 
     Use the member's peer address. `--bootstrap` requires the full list. After that, the entries
@@ -224,7 +238,7 @@ class NodeConfig(BaseSettings):
     restore_endpoint: str | None = None
     """Endpoint URL for --restore-store, for S3-compatible storage other than AWS."""
 
-    http_listen: Annotated[Address, NoDecode] = Address(host="127.0.0.1", port=8080)
+    http_listen: Annotated[Address, NoDecode, _ADDRESS] = Address(host="127.0.0.1", port=8080)
     """Listen address for the site and API."""
 
     public_url: str | None = None
@@ -265,10 +279,10 @@ class NodeConfig(BaseSettings):
     those links.
     """
 
-    peer_listen: Annotated[Address, NoDecode] = Address(host="127.0.0.1", port=7080)
+    peer_listen: Annotated[Address, NoDecode, _ADDRESS] = Address(host="127.0.0.1", port=7080)
     """Listen address for traffic from other members."""
 
-    peer_advertise: Annotated[Address | None, NoDecode] = None
+    peer_advertise: Annotated[Address | None, NoDecode, _ADDRESS] = None
     """Peer address advertised to other members, if different from --peer-listen.
 
     Defaults to this node's address in `--member`, if listed.
@@ -287,7 +301,7 @@ class NodeConfig(BaseSettings):
     peer_key_file: Path | None = None
     """Private key of the peer certificate."""
 
-    admin_listen: Annotated[Address | None, NoDecode] = None
+    admin_listen: Annotated[Address | None, NoDecode, _ADDRESS] = None
     """Listen address for the admin API, such as 127.0.0.1:9080. Disabled if unset."""
 
     admin_ca_file: Path | None = None
@@ -303,7 +317,7 @@ class NodeConfig(BaseSettings):
     admin_key_file: Path | None = None
     """Private key of the admin API certificate."""
 
-    metrics_listen: Annotated[Address | None, NoDecode] = None
+    metrics_listen: Annotated[Address | None, NoDecode, _ADDRESS] = None
     """Listen address for Prometheus /metrics, such as 127.0.0.1:9180. Disabled if unset.
 
     Read-only, over plain HTTP. Labels include member and ingredient names.
@@ -370,14 +384,14 @@ class NodeConfig(BaseSettings):
     Any bar owner or guest can then reach every service that listens on this machine.
     """
 
-    outbound_host: Annotated[tuple[str, ...], NoDecode] = ()
+    outbound_host: Annotated[tuple[str, ...], NoDecode, _each(parse_outbound_host)] = ()
     """Allowed destination for webhooks, push notifications, payments and recipe links. Repeatable.
 
     If unset, any public host is allowed. Use `host` or `*.domain`, with `:port` unless it is 443.
     Must be the same on all members. See [connections](../operating/security.md#connections).
     """
 
-    private_alert_host: Annotated[tuple[Address, ...], NoDecode] = ()
+    private_alert_host: Annotated[tuple[Address, ...], NoDecode, _each(parse_private_host)] = ()
     """Private host:port that webhooks and notification services may reach, also over plain HTTP.
     Repeatable.
 
@@ -471,27 +485,6 @@ class NodeConfig(BaseSettings):
             raise PydanticUseDefault
         return value
 
-    @field_validator("member", mode="before")
-    @classmethod
-    def _parse_members(cls, value: object) -> object:
-        if isinstance(value, str):
-            value = [part for part in value.split(",") if part]
-        if isinstance(value, list | tuple):
-            return tuple(Member.parse(v) if isinstance(v, str) else v for v in value)
-        return value
-
-    @field_validator("outbound_host", mode="before")
-    @classmethod
-    def _parse_outbound_hosts(cls, value: str | Iterable[str]) -> tuple[str, ...]:
-        texts = filter(None, value.split(",")) if isinstance(value, str) else value
-        return tuple(map(parse_outbound_host, texts))
-
-    @field_validator("private_alert_host", mode="before")
-    @classmethod
-    def _parse_private_hosts(cls, value: str | Iterable[str | Address]) -> tuple[Address, ...]:
-        hosts = filter(None, value.split(",")) if isinstance(value, str) else value
-        return tuple(parse_private_host(str(host)) for host in hosts)
-
     @field_validator("ntfy_server")
     @classmethod
     def _parse_ntfy_server(cls, value: str) -> str:
@@ -522,18 +515,6 @@ class NodeConfig(BaseSettings):
     def _parse_site_origins(cls, value: str | Iterable[str]) -> tuple[str, ...]:
         texts = filter(None, value.split(",")) if isinstance(value, str) else value
         return tuple(dict.fromkeys(map(parse_origin, texts)))
-
-    @field_validator(
-        "http_listen",
-        "peer_listen",
-        "peer_advertise",
-        "admin_listen",
-        "metrics_listen",
-        mode="before",
-    )
-    @classmethod
-    def _parse_address(cls, value: object) -> object:
-        return Address.parse(value) if isinstance(value, str) else value
 
     @model_validator(mode="after")
     def _check_together(self) -> Self:

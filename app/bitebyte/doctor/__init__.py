@@ -1,2 +1,2 @@
-"""The diagnostics behind `bitebyte doctor`. Start with `checks.py`, which turns readings of a
-machine into findings without doing any I/O."""
+"""The diagnostics behind `bitebyte doctor`. `machine.py` and `probes.py` measure, and `checks.py`
+turns what they find into findings, without I/O."""

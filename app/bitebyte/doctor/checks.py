@@ -4,11 +4,10 @@ import errno
 from collections.abc import Iterator
 from typing import Final
 
-from bitebyte.doctor.backup_checks import judge_backups
 from bitebyte.doctor.cluster_report import ClusterReport
 from bitebyte.doctor.findings import Finding, Level, ok, problem, warning
 from bitebyte.doctor.ordering import diverged_advice
-from bitebyte.doctor.readings import Certificate, Database, OtherNode, Peer, Port, Readings, Volume
+from bitebyte.doctor.readings import Database, Volume
 from bitebyte.transport.peer_levels import too_old_advice
 
 MB: Final = 1_000_000
@@ -50,40 +49,7 @@ OUT_OF_SPACE: Final = frozenset({errno.ENOSPC, errno.EDQUOT})
 NETWORK_TIME: Final = "Enable network time (NTP) in the system settings"
 
 
-def examine(readings: Readings) -> tuple[Finding, ...]:
-    """Returns all findings, in the order in which a user would troubleshoot."""
-    return tuple(_findings(readings))
-
-
-def _findings(readings: Readings) -> Iterator[Finding]:
-    if readings.volume is not None:
-        yield from _volume(readings.volume)
-    if readings.database is not None:
-        yield _database(readings.database)
-    yield from _memory(readings)
-    if readings.is_clock_kept is not None:
-        yield _clock(is_kept=readings.is_clock_kept)
-    yield from log_time_findings(readings.own)
-    if readings.timezone is not None:
-        yield _timezone(readings.timezone)
-    yield from _running(readings)
-    if readings.own is not None:
-        yield from _ordering(readings.own)
-    for port in readings.ports if readings.own is None else ():
-        yield _port(port)
-    if readings.backups is not None:
-        yield judge_backups(readings.backups, is_running=readings.own is not None)
-    for certificate in readings.certificates:
-        yield _certificate(certificate)
-    for peer in readings.peers:
-        yield _peer(peer)
-    for other in readings.others:
-        yield from _other(other, readings)
-    yield from readings.public_url_findings
-    yield _phones(readings.phone_urls, readings.wsl_networking)
-
-
-def _volume(volume: Volume) -> Iterator[Finding]:
+def judge_volume(volume: Volume) -> Iterator[Finding]:
     folder, room = _folder(volume), _room(volume)
     # A full disk causes other faults, so it comes first.
     yield from (room, folder) if room.level is Level.PROBLEM else (folder, room)
@@ -160,7 +126,7 @@ def _flush(flush_s: float) -> Finding:
     return ok("disk speed", text)
 
 
-def _database(database: Database) -> Finding:
+def judge_database(database: Database) -> Finding:
     about, found, brought = "database", database.found_version, database.brought_version
     if database.launch_error is not None:
         text, _, remedy = database.launch_error.partition(": ")
@@ -179,20 +145,18 @@ def _database(database: Database) -> Finding:
     return ok(about, f"PostgreSQL {brought} runs on this machine")
 
 
-def _memory(readings: Readings) -> Iterator[Finding]:
-    about, whole, free = "memory", readings.memory_bytes, readings.free_memory_bytes
-    if whole is None or free is None:
-        return
+def judge_memory(whole: int, free: int, *, is_running: bool) -> Finding:
+    """`whole` and `free` are in bytes."""
+    about = "memory"
     remedy = "Close other programs, or use a machine with more memory"
     if whole < MEMORY_BYTES_MIN:
-        yield warning(about, f"the machine has only {_size(whole)}", remedy)
-    elif free < FREE_MEMORY_BYTES_MIN and readings.own is None:
-        yield warning(about, f"only {_size(free)} free, which is not enough for a bar", remedy)
-    else:
-        yield ok(about, f"{_size(free)} of {_size(whole)} are free")
+        return warning(about, f"the machine has only {_size(whole)}", remedy)
+    if free < FREE_MEMORY_BYTES_MIN and not is_running:
+        return warning(about, f"only {_size(free)} free, which is not enough for a bar", remedy)
+    return ok(about, f"{_size(free)} of {_size(whole)} are free")
 
 
-def _clock(*, is_kept: bool) -> Finding:
+def judge_clock(*, is_kept: bool) -> Finding:
     if is_kept:
         return ok("clock", "synchronized")
     return warning(
@@ -200,8 +164,8 @@ def _clock(*, is_kept: bool) -> Finding:
     )
 
 
-def log_time_findings(own: ClusterReport | None) -> Iterator[Finding]:
-    if own is not None and (time := own.future_log_time) is not None:
+def _log_time(own: ClusterReport) -> Iterator[Finding]:
+    if (time := own.future_log_time) is not None:
         yield problem(
             "clock",
             f"the bar's time is {time[:10]} {time[11:16]} UTC, which is ahead of this machine's "
@@ -210,7 +174,7 @@ def log_time_findings(own: ClusterReport | None) -> Iterator[Finding]:
         )
 
 
-def _timezone(timezone: str) -> Finding:
+def judge_timezone(timezone: str) -> Finding:
     text = f"a new bar uses this machine's time zone, {timezone}"
     if timezone == "UTC" or timezone.startswith("Etc/"):
         remedy = "If the bar is elsewhere, set the system's time zone before its first start"
@@ -218,19 +182,20 @@ def _timezone(timezone: str) -> Finding:
     return ok("time zone", text)
 
 
-def _running(readings: Readings) -> Iterator[Finding]:
+def judge_running_bar(own: ClusterReport, installed_version: str) -> Iterator[Finding]:
+    yield from _log_time(own)
+    yield from _versions(own, installed_version)
+    yield from _ordering(own)
+
+
+def _versions(own: ClusterReport, installed: str) -> Iterator[Finding]:
     """Checks the running node's version and the health and versions of the other members."""
-    own = readings.own
-    if own is None:
-        return
     report = next((one for one in own.members if own.is_from(one.id)), None)
-    if report is not None and report.version not in (None, readings.own_version):
-        text = (
-            f"the bar is running version {report.version}, but {readings.own_version} is installed"
-        )
+    if report is not None and report.version not in (None, installed):
+        text = f"the bar is running version {report.version}, but {installed} is installed"
         yield warning("version", text, "Restart the bar")
     else:
-        yield ok("version", f"the bar is running, with version {readings.own_version}")
+        yield ok("version", f"the bar is running, with version {installed}")
     for member in own.members:
         if member is report:
             continue
@@ -240,11 +205,8 @@ def _running(readings: Readings) -> Iterator[Finding]:
         elif not member.is_healthy:
             text = f"the other members cannot reach {member.name}"
             yield warning("members", text, "Check that it is running and connected to the network")
-        elif member.version not in (None, readings.own_version):
-            text = (
-                f"{member.name} has version {member.version}, but this machine has "
-                f"{readings.own_version}"
-            )
+        elif member.version not in (None, installed):
+            text = f"{member.name} has version {member.version}, but this machine has {installed}"
             yield warning("members", text, "Upgrade all members to the same version")
 
 
@@ -270,69 +232,49 @@ def _ordering(own: ClusterReport) -> Iterator[Finding]:
         )
 
 
-def _port(port: Port) -> Finding:
-    about = f"port {port.address.rpartition(':')[2]}"
-    other = f"choose another one with {port.flag}"
-    if port.error_number is None:
-        return ok(about, f"{port.address} is free")
-    if port.error_number == errno.EADDRINUSE:
+def judge_port(flag: str, address: str, error_number: int | None) -> Finding:
+    """`flag` changes the address. `error_number` is the errno of an attempt to listen on it."""
+    about = f"port {address.rpartition(':')[2]}"
+    other = f"choose another one with {flag}"
+    if error_number is None:
+        return ok(about, f"{address} is free")
+    if error_number == errno.EADDRINUSE:
         return problem(
-            about, f"{port.address} is taken", f"Stop the program that is using it, or {other}"
+            about, f"{address} is taken", f"Stop the program that is using it, or {other}"
         )
-    if port.error_number == errno.EACCES:
+    if error_number == errno.EACCES:
         return problem(
             about,
             "only root can listen on this port",
             f"Ports from 1024 up need no privileges: {other}",
         )
-    if port.error_number == errno.EADDRNOTAVAIL:
-        return problem(about, f"this machine has no address {port.address}", other.capitalize())
-    reason = errno.errorcode.get(port.error_number, str(port.error_number))
-    return problem(about, f"cannot listen on {port.address} ({reason})", other.capitalize())
+    if error_number == errno.EADDRNOTAVAIL:
+        return problem(about, f"this machine has no address {address}", other.capitalize())
+    reason = errno.errorcode.get(error_number, str(error_number))
+    return problem(about, f"cannot listen on {address} ({reason})", other.capitalize())
 
 
-def _certificate(certificate: Certificate) -> Finding:
-    about, days = f"certificate ({certificate.name})", int(certificate.left_s / DAY_S)
+def judge_certificate(about: str, left_s: float) -> Finding:
+    days = int(left_s / DAY_S)
     remedy = "Replace the certificate and key, and check why renewal failed"
-    if certificate.error is not None:
-        return problem(about, certificate.error, "Check the file paths")
-    if certificate.left_s <= 0:
+    if left_s <= 0:
         return problem(about, "expired, so connections are refused", remedy)
-    if certificate.left_s < CERTIFICATE_S_LOW:
+    if left_s < CERTIFICATE_S_LOW:
         return warning(about, f"expires in {days} days", remedy)
     return ok(about, f"valid for {days} days")
 
 
-def _peer(peer: Peer) -> Finding:
-    about = f"member {peer.name}"
-    if peer.error is None:
-        return ok(about, f"reachable at {peer.address}")
-    text = f"unreachable at {peer.address}: {peer.error}"
-    remedy = "Check that it is running and that its firewall allows this port"
-    return warning(about, text, remedy)
-
-
-def _other(other: OtherNode, readings: Readings) -> Iterator[Finding]:
-    if other.error is not None:
-        remedy = "Check that it is running and that its firewall allows this port"
-        yield warning(other.url, other.error, remedy)
-        return
-    seconds = f"{abs(other.ahead_s):.0f} s {'ahead' if other.ahead_s > 0 else 'behind'}"
-    if abs(other.ahead_s) > CLOCK_S_WRONG:
+def judge_other_clock(url: str, ahead_s: float) -> Finding:
+    seconds = f"{abs(ahead_s):.0f} s {'ahead' if ahead_s > 0 else 'behind'}"
+    if abs(ahead_s) > CLOCK_S_WRONG:
         text = f"its clock is {seconds}: one-time codes will fail on one of the two machines"
-        yield problem(other.url, text, f"{NETWORK_TIME} of both machines")
-    elif abs(other.ahead_s) > CLOCK_S_MAX:
-        yield warning(other.url, f"its clock is {seconds}", f"{NETWORK_TIME} of both machines")
-    else:
-        yield ok(other.url, "reachable, and the clocks agree")
-    own, theirs = readings.own, other.report
-    if own is not None and theirs is not None and own.cluster_id != theirs.cluster_id:
-        yield warning(
-            other.url, "belongs to another bar", "Give the address of one of this bar's machines"
-        )
+        return problem(url, text, f"{NETWORK_TIME} of both machines")
+    if abs(ahead_s) > CLOCK_S_MAX:
+        return warning(url, f"its clock is {seconds}", f"{NETWORK_TIME} of both machines")
+    return ok(url, "reachable, and the clocks agree")
 
 
-def _phones(urls: tuple[str, ...], wsl_networking: str | None) -> Finding:
+def judge_phones(urls: tuple[str, ...], wsl_networking: str | None) -> Finding:
     if not urls:
         return ok("phones", "the site is only reachable from this machine")
     if wsl_networking not in (None, "mirrored", "bridged"):

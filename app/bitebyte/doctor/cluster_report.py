@@ -26,10 +26,9 @@ class MemberReport(msgspec.Struct, frozen=True):
 
 
 class StateReport(msgspec.Struct, frozen=True):
-    """The responding node's applied index, and its state hash at that index."""
+    """The responding node's applied index."""
 
     index: int
-    hash: str | None = None
 
 
 class SelfReport(msgspec.Struct, frozen=True):

@@ -15,7 +15,7 @@ from typing import Final
 import psutil
 
 from bitebyte.disk_sync import sync_file
-from bitebyte.doctor.readings import Database, Port, Volume
+from bitebyte.doctor.readings import Database, Volume
 from bitebyte.repository.errors import EmbeddedPostgresError
 from bitebyte.repository.postgres.launch import find_launch
 from bitebyte.repository.postgres.permissions import account_name, find_access_problem
@@ -102,12 +102,12 @@ def read_database(data_dir: Path) -> Database:
     return Database(launch_error, given_to, found_version, MAJOR_VERSION, access)
 
 
-def read_memory() -> tuple[int | None, int | None]:
+def read_memory() -> tuple[int, int] | None:
     """Returns the total and available memory in bytes, capped by any container limit."""
     try:
         memory = psutil.virtual_memory()
     except OSError:
-        return None, None
+        return None
     whole, free = memory.total, memory.available
     try:
         limit = int(Path("/sys/fs/cgroup/memory.max").read_text())
@@ -142,12 +142,11 @@ def read_wsl_networking() -> str | None:
         return "nat"  # the default; older versions have no wslinfo
 
 
-def try_port(flag: str, host: str, port: int) -> Port:
-    """Checks that the address is available by briefly listening on it."""
+def try_port(host: str, port: int) -> int | None:
+    """Listens on the address briefly. Returns the errno if that fails."""
     family = socket.AF_INET6 if ":" in host else socket.AF_INET
-    address = f"[{host}]:{port}" if ":" in host else f"{host}:{port}"
     try:
         socket.create_server((host, port), family=family).close()
     except OSError as error:
-        return Port(flag, address, error.errno or errno.EINVAL)
-    return Port(flag, address, None)
+        return error.errno or errno.EINVAL
+    return None

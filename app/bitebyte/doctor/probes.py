@@ -1,4 +1,4 @@
-"""Probes the local node, other machines and certificates. `checks` interprets the readings."""
+"""Probes the local node, other machines and certificates."""
 
 import email.utils
 import socket
@@ -7,13 +7,15 @@ from typing import Final
 
 import httpx
 
+from bitebyte.doctor.checks import judge_certificate, judge_other_clock
 from bitebyte.doctor.cluster_report import ClusterReport, NotAClusterReport, parse_report
-from bitebyte.doctor.readings import Certificate, OtherNode, Peer
+from bitebyte.doctor.findings import Finding, ok, problem, warning
 from bitebyte.transport import PeerTls, SiteTls, TlsConfigError
 from bitebyte.transport.tls import expiry_of
 
 ANSWER_S_MAX: Final = 3.0
 REPORT_PATH: Final = "/api/v1/cluster"
+_UNREACHABLE: Final = "Check that it is running and that its firewall allows this port"
 
 
 def ask_own(url: str, cluster_id: str) -> ClusterReport | None:
@@ -27,35 +29,39 @@ def ask_own(url: str, cluster_id: str) -> ClusterReport | None:
     return report if report.cluster_id == cluster_id else None
 
 
-def ask_other(url: str) -> OtherNode:
-    """Fetches another node's report and measures its clock skew."""
+def check_other(url: str, own: ClusterReport | None) -> list[Finding]:
+    """Checks that another machine responds, agrees on the time and belongs to the same bar."""
     try:
         answer = httpx.get(url.rstrip("/") + REPORT_PATH, timeout=ANSWER_S_MAX)
         now_s = time.time()
         report = parse_report(answer.json())
         theirs = email.utils.parsedate_to_datetime(answer.headers["date"])
     except httpx.HTTPError as error:
-        return OtherNode(url, f"no response: {error}")
+        return [warning(url, f"no response: {error}", _UNREACHABLE)]
     except NotAClusterReport, ValueError, KeyError:
-        return OtherNode(url, "not a BiteByte node")
-    return OtherNode(url, None, ahead_s=theirs.timestamp() - now_s, report=report)
+        return [warning(url, "not a BiteByte node", _UNREACHABLE)]
+    findings = [judge_other_clock(url, theirs.timestamp() - now_s)]
+    if own is not None and own.cluster_id != report.cluster_id:
+        remedy = "Give the address of one of this bar's machines"
+        findings.append(warning(url, "belongs to another bar", remedy))
+    return findings
 
 
-def reach(name: str, host: str, port: int) -> Peer:
+def check_peer(name: str, host: str, port: int) -> Finding:
     """Checks that a member accepts TCP connections."""
-    address = f"[{host}]:{port}" if ":" in host else f"{host}:{port}"
+    about, address = f"member {name}", f"[{host}]:{port}" if ":" in host else f"{host}:{port}"
     try:
         socket.create_connection((host, port), timeout=ANSWER_S_MAX).close()
     except OSError as error:
-        return Peer(name, address, error.strerror or str(error))
-    return Peer(name, address, None)
+        return warning(about, f"unreachable at {address}: {error.strerror or error}", _UNREACHABLE)
+    return ok(about, f"reachable at {address}")
 
 
-def read_certificate(name: str, files: PeerTls | SiteTls) -> Certificate:
-    """Checks that a certificate and its key match, and reads the time left until it expires."""
+def check_certificate(name: str, files: PeerTls | SiteTls) -> Finding:
+    """Checks that a certificate and its key match, and when it expires."""
+    about = f"certificate ({name})"
     try:
         files.server_context()
-        left_s = expiry_of(files.certificate_file) - time.time()
+        return judge_certificate(about, expiry_of(files.certificate_file) - time.time())
     except TlsConfigError as error:
-        return Certificate(name, 0.0, str(error))
-    return Certificate(name, left_s, None)
+        return problem(about, str(error), "Check the file paths")

@@ -1,9 +1,7 @@
-"""The raw facts about a machine that `checks` evaluates."""
+"""The measurements of a disk, a database and a backup store, for the checks to judge."""
 
 from dataclasses import dataclass
 
-from bitebyte.doctor.cluster_report import ClusterReport
-from bitebyte.doctor.findings import Finding
 from bitebyte.repository.postgres.permissions import AccessProblem
 
 
@@ -45,48 +43,6 @@ class Database:
 
 
 @dataclass(frozen=True)
-class Port:
-    """The result of trying to listen on an address."""
-
-    flag: str
-    """The option that changes the address."""
-    address: str
-    error_number: int | None
-    """The errno of the failed attempt, or None if the port is free."""
-
-
-@dataclass(frozen=True)
-class Certificate:
-    """One of the node's own certificates."""
-
-    name: str
-    left_s: float
-    """The seconds until the certificate expires."""
-    error: str | None
-    """The reason why the certificate files are unusable."""
-
-
-@dataclass(frozen=True)
-class Peer:
-    """The result of connecting to another member."""
-
-    name: str
-    address: str
-    error: str | None
-
-
-@dataclass(frozen=True)
-class OtherNode:
-    """The result of querying a node that was given with `--url`."""
-
-    url: str
-    error: str | None
-    ahead_s: float = 0.0
-    """How far that node's clock is ahead of this machine's."""
-    report: ClusterReport | None = None
-
-
-@dataclass(frozen=True)
 class Backups:
     """The state of this bar's backups in the store."""
 
@@ -107,33 +63,3 @@ class Backups:
     """Whether this bar was restored, and an older one still writes to the same store."""
     how_to_leave_the_disk: str | None = None
     """Set if the location is on the data's own disk."""
-
-
-@dataclass(frozen=True)
-class Readings:
-    """All readings from one run of the doctor."""
-
-    volume: Volume | None
-    """None if the node uses an external database."""
-    database: Database | None
-    memory_bytes: int | None
-    free_memory_bytes: int | None
-    is_clock_kept: bool | None
-    """Whether the clock is synchronised, or None if that is unknown."""
-    timezone: str | None
-    """The time zone that a new bar would get, or None if a bar already exists."""
-    own_version: str
-    own: ClusterReport | None
-    """The local node's report, or None if it is not running."""
-    ports: tuple[Port, ...]
-    phone_urls: tuple[str, ...]
-    """The site's URLs for phones. Empty if the site is only reachable locally."""
-    certificates: tuple[Certificate, ...]
-    peers: tuple[Peer, ...]
-    others: tuple[OtherNode, ...]
-    backups: Backups | None = None
-    """None if there is no bar yet."""
-    wsl_networking: str | None = None
-    """The networking mode of WSL 2, such as `nat` or `mirrored`. None on other systems."""
-    public_url_findings: tuple[Finding, ...] = ()
-    """Empty without a public URL, or if the node is not running."""

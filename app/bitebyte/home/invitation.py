@@ -81,7 +81,6 @@ class Conversation:
 
     def __init__(self, connection: ssl.SSLSocket) -> None:
         self._connection = connection
-        self.own_address = str(connection.getsockname()[0])
 
     def say(self, line: msgspec.Struct) -> None:
         """Sends a message. Raises InvitationError."""

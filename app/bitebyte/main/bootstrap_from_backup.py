@@ -1,5 +1,7 @@
 """Bootstraps a new cluster from a backup."""
 
+from functools import partial
+
 import msgspec
 import structlog
 
@@ -7,7 +9,7 @@ from bitebyte.backup.copies import describe_risks
 from bitebyte.backup.errors import AmbiguousLineage, BackupError, LogGap
 from bitebyte.backup.inspection import read_lineage
 from bitebyte.backup.key_archive import read_archived_keys
-from bitebyte.backup.restoration import Restored, restore_first_intact
+from bitebyte.backup.restoration import Restored, first_intact, restore
 from bitebyte.backup.store_survey import archived_copy, utc_text
 from bitebyte.config import NodeConfig
 from bitebyte.main.later_access import read_later_access
@@ -41,9 +43,9 @@ async def begin_with_backup(config: NodeConfig, dsn: str) -> None:
     try:
         plan = await plan_restore(config)
         rekeying = await _plan_rekeying(config, await read_archived_keys(plan.store))
-        restored = await restore_first_intact(
+        restore_one = partial(
+            restore,
             plan.store,
-            plan.backups,
             until=plan.until,
             dsn=dsn,
             new=new,
@@ -52,6 +54,7 @@ async def begin_with_backup(config: NodeConfig, dsn: str) -> None:
             read_later=read_later_access,
             replaces_unfinished=True,
         )
+        restored = await first_intact(plan.backups, restore_one)
         report = await _report(plan, restored)
     except (BackupError, OSError) as error:
         raise RepositoryError(

@@ -11,13 +11,13 @@ from typing import Any, Final, cast
 import uvicorn
 from starlette.types import ASGIApp, Receive, Scope, Send
 
-from bitebyte.api.admin.listener import Server, server_config, serving_admin
+from bitebyte.api.admin.listener import Server, server_config
 from bitebyte.api.app import App
 from bitebyte.api.health import health_without_member
 from bitebyte.api.http.errors import problem
 from bitebyte.api.http.middleware import send_problem
 from bitebyte.api.http.settings import CONNECTIONS_MAX, STREAMS_MAX
-from bitebyte.config import Address, NodeConfig
+from bitebyte.config import Address
 from bitebyte.main.acceptor import HttpAcceptor, HttpsRedirect
 from bitebyte.transport import ReloadingTls
 
@@ -217,29 +217,3 @@ def _connections_max() -> int:
                 resource.setrlimit(resource.RLIMIT_NOFILE, (limit, allowed))
                 files_max = limit
     return min(CONNECTIONS_MAX, files_max * 3 // 4)
-
-
-@contextlib.asynccontextmanager
-async def metrics_listener(config: NodeConfig, page: ASGIApp) -> AsyncGenerator[None]:
-    """Serves the metrics page, if configured. Raises OSError if the address is in use."""
-    address = config.metrics_listen
-    if address is None:
-        yield
-        return
-    async with serving_admin(
-        page, host=address.host, port=address.port, tls=None, event="metrics.started"
-    ):
-        yield
-
-
-@contextlib.asynccontextmanager
-async def admin_listener(
-    config: NodeConfig, app: ASGIApp, tls: ReloadingTls | None
-) -> AsyncGenerator[None]:
-    """Serves the admin API, if configured. Raises OSError if the address is in use."""
-    address = config.admin_listen
-    if address is None:
-        yield
-        return
-    async with serving_admin(app, host=address.host, port=address.port, tls=tls):
-        yield

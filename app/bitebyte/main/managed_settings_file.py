@@ -15,6 +15,7 @@ from bitebyte.domain.accounts.installation import Installation, Policy
 from bitebyte.domain.admin.policies import SetSiteSettings
 from bitebyte.domain.admin.stored_secrets import mail_place
 from bitebyte.domain.notifications.mail_settings import MailServer
+from bitebyte.main.setup_folder import describe_problem
 from bitebyte.service.accounts.administrators import OPERATOR, Administrators
 from bitebyte.service.kernel.backend import Backend
 from bitebyte.service.kernel.errors import Denied
@@ -63,7 +64,7 @@ class ManagedSettingsFile:
             content = await asyncio.to_thread(self._file.read_bytes)
             self._declared = _Declared.model_validate_json(content)
         except (OSError, ValidationError) as error:
-            problem = _describe(error)
+            problem = describe_problem(error)
         self._file_problem = self._logged(problem, self._file_problem)
         policies: Any = self._declared.model_dump(
             include={"registration", "bar_opening"}, exclude_none=True
@@ -86,7 +87,7 @@ class ManagedSettingsFile:
         try:
             await self._apply_mail()
         except (OSError, UnicodeDecodeError, ValidationError, Denied) as error:
-            problem = f"mail: {_describe(error)}"
+            problem = f"mail: {describe_problem(error)}"
         self._mail_problem = self._logged(problem, self._mail_problem)
 
     async def _apply_policies(self) -> None:
@@ -129,19 +130,3 @@ def _read_credentials(folder: str | None) -> dict[str, str]:
         name: Path(folder, name).read_text(encoding="utf-8").rstrip("\r\n")
         for name in ("username", "password")
     }
-
-
-def _describe(error: OSError | UnicodeDecodeError | ValidationError | Denied) -> str:
-    match error:
-        case OSError():
-            return f"{error.filename}: {error.strerror}"
-        case UnicodeDecodeError():
-            return "the credentials must be UTF-8 text"
-        case ValidationError():
-            return "; ".join(
-                ": ".join((*map(str, one["loc"]), one["msg"].removeprefix("Value error, ")))
-                for one in error.errors()
-            )
-        case Denied():
-            faults = (f"{one.pointer.removeprefix('/')}: {one.message}" for one in error.errors)
-            return "; ".join(faults) or error.detail

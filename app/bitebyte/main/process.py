@@ -27,6 +27,7 @@ from bitebyte.api.admin.backups import backups_router
 from bitebyte.api.admin.certificates import certificates_router
 from bitebyte.api.admin.clock import clock_router
 from bitebyte.api.admin.generated_keys import generated_keys_router
+from bitebyte.api.admin.listener import serving_admin
 from bitebyte.api.admin.password_resets import password_resets_router
 from bitebyte.api.admin.state import Diagnosis
 from bitebyte.api.health import DATABASE_LOST
@@ -51,9 +52,7 @@ from bitebyte.main.listeners import (
     CurrentApp,
     HttpServer,
     Middleware,
-    admin_listener,
     listen,
-    metrics_listener,
     without_member,
 )
 from bitebyte.main.member import OpenMember, database_server, open_member
@@ -176,11 +175,15 @@ class NodeProcess:
         async with contextlib.AsyncExitStack() as stack:
             http = stack.enter_context(listen(config.http_listen))
             # Start this first, so that metrics are available while the node waits for the rest.
-            page = MetricsPage(self._metrics, self._readings.refresh)
-            await stack.enter_async_context(metrics_listener(config, page))
-            stack.callback(asyncio.create_task(keep_heap_trimmed()).cancel)
-            if self._is_measured:
+            if (at := config.metrics_listen) is not None:
+                page = MetricsPage(self._metrics, self._readings.refresh)
+                await stack.enter_async_context(
+                    serving_admin(
+                        page, host=at.host, port=at.port, tls=None, event="metrics.started"
+                    )
+                )
                 await stack.enter_async_context(watching_runtime(self._metrics.runtime))
+            stack.callback(asyncio.create_task(keep_heap_trimmed()).cancel)
             await stack.enter_async_context(in_background(self._volume.run()))
             await stack.enter_async_context(unfenced(config, http, self._stop))
             certificates = Certificates(config)
@@ -272,9 +275,12 @@ class NodeProcess:
                     await resume_restore(config, dsn)
             catching_up = without_member(http, "it is catching up from the backups")
             await leave_lost_cluster(config, dsn, certificates.peer, catching_up)
-            await stack.enter_async_context(
-                admin_listener(config, self._admin_app, certificates.admin)
-            )
+            if (at := config.admin_listen) is not None:
+                await stack.enter_async_context(
+                    serving_admin(
+                        self._admin_app, host=at.host, port=at.port, tls=certificates.admin
+                    )
+                )
             stack.callback(self._founding.end)
             ending: StopReason | None = None
             while ending is None or ending.has_next:
@@ -316,15 +322,10 @@ class NodeProcess:
                         ending = StopReason.REMOVED
         return ending
 
-    @property
-    def _is_measured(self) -> bool:
-        """Whether metrics are served. If not, collecting them in the background is pointless."""
-        return self._config.metrics_listen is not None
-
     def _watching_database(
         self, dsn: str, member: OpenMember
     ) -> contextlib.AbstractAsyncContextManager[None]:
-        if not self._is_measured:
+        if self._config.metrics_listen is None:  # Nobody could read the results.
             return contextlib.nullcontext()
         return watching_database(dsn, member, self._metrics)
 

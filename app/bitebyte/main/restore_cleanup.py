@@ -56,7 +56,6 @@ class RestoreCleanup(msgspec.Struct, frozen=True):
     """A summary of the cleanup, for the user who ran the restore."""
 
     sessions_ended: int
-    webhooks_advanced: int
     lockouts: tuple[NamedLockout, ...] = ()
     unread: tuple[str, ...] = ()
     """The reasons why some changes after the restore point could not be read."""
@@ -96,13 +95,13 @@ async def clean_up_restore(dsn: str, rekeying: Rekeying | None = None) -> Restor
             sessions = await open_sessions(dsn)
             ends = [node.keeper.commands.new(EndSession, token_hash=one) for one in sessions]
             await or_failure(node, _propose_all(node, ends))
-            moved = await _move_webhooks_on(node, await all_webhooks(dsn))
+            await _move_webhooks_on(node, await all_webhooks(dsn))
             rows = await database.state.load({k for one in lockouts for k in keys_to_name(one)})
         await mark_restore_finished(database)  # the node must be done with the log's connection
     finally:
         await database.close()
     named = tuple(name_lockout(lockout, rows) for lockout in lockouts)
-    return RestoreCleanup(len(sessions), moved, named, later.unread)
+    return RestoreCleanup(len(sessions), named, later.unread)
 
 
 async def _restrict(node: Node, restored: SiteAccess, later: LaterAccess) -> list[Lockout]:
@@ -163,7 +162,7 @@ async def _rekey(node: Node, database: Database, rekeying: Rekeying) -> None:
             await node.propose(command, timeout_s=_COMMAND_S_MAX)
 
 
-async def _move_webhooks_on(node: Node, bars: Sequence[Webhooks]) -> int:
+async def _move_webhooks_on(node: Node, bars: Sequence[Webhooks]) -> None:
     progress = tuple(
         WebhookProgress(
             bar_id=bar.bar_id,
@@ -181,4 +180,3 @@ async def _move_webhooks_on(node: Node, bars: Sequence[Webhooks]) -> int:
         batch = progress[begin : begin + _AT_ONCE]
         command = node.keeper.commands.new(RecordDeliveries, progress=batch)
         await or_failure(node, node.propose(command, timeout_s=_COMMAND_S_MAX))
-    return len(progress)

@@ -39,18 +39,28 @@ def read_setup(folder: Path) -> Setup | str:
             return "it does not exist or is empty"
         values = {file.name: file.read_text(encoding="utf-8").rstrip("\r\n") for file in files}
         return Setup(**_Values.model_validate(values).model_dump())
-    except OSError as error:
-        return f"{error.filename}: {error.strerror}"
-    except UnicodeDecodeError:
-        return "the values must be UTF-8 text"
-    except ValidationError as error:
-        return "; ".join(map(_describe, error.errors()))
+    except (OSError, UnicodeDecodeError, ValidationError) as error:
+        return describe_problem(error)
 
 
-def _describe(error: ErrorDetails) -> str:
+def describe_problem(error: OSError | UnicodeDecodeError | ValidationError | Denied) -> str:
+    """Says what is wrong with mounted settings, without quoting a value."""
+    match error:
+        case OSError():
+            return f"{error.filename}: {error.strerror}"
+        case UnicodeDecodeError():
+            return "the values must be UTF-8 text"
+        case ValidationError():
+            return "; ".join(map(_describe_field, error.errors()))
+        case Denied():
+            faults = (f"{one.pointer.removeprefix('/')}: {one.message}" for one in error.errors)
+            return "; ".join(faults) or error.detail
+
+
+def _describe_field(error: ErrorDetails) -> str:
     if error["type"] == "missing":
         return f"it has no {error['loc'][0]}"
-    return f"{error['loc'][0]}: {error['msg'].removeprefix('Value error, ')}"
+    return ": ".join((*map(str, error["loc"]), error["msg"].removeprefix("Value error, ")))
 
 
 class SetupFolder:
@@ -84,6 +94,5 @@ class SetupFolder:
         try:
             await self._first_start.set_up(setup)
         except Denied as denied:
-            faults = (f"{one.pointer.removeprefix('/')}: {one.message}" for one in denied.errors)
-            return "; ".join(faults) or denied.detail
+            return describe_problem(denied)
         return ""

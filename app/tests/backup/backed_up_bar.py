@@ -17,7 +17,7 @@ from bitebyte.backup.creation import create_backup
 from bitebyte.backup.formats import BackupName
 from bitebyte.backup.log_archive import LogArchive
 from bitebyte.backup.reading import RestoreTarget
-from bitebyte.backup.restoration import Restored, choose_backup, restore
+from bitebyte.backup.restoration import Restored, choose_backups, restore
 from bitebyte.backup.store import BackupStore
 from bitebyte.config import load_node_config
 from bitebyte.main import open_member
@@ -113,7 +113,7 @@ async def restored_bar(
 ) -> AsyncGenerator[tuple[Restored, httpx.AsyncClient]]:
     """Restores to `moment`, starts a node, and yields the restore's result and an API client."""
     store = await BackupStore.open(str(evening.store), PASSWORD)
-    name = await choose_backup(store, None, moment)
+    name, *_ = await choose_backups(store, None, moment)
     server = await EmbeddedPostgres.start(folder)
     try:
         restored = await restore(

@@ -7,6 +7,7 @@ import subprocess
 import sys
 from collections.abc import Callable
 from datetime import datetime
+from functools import partial
 from pathlib import Path
 from typing import Any
 
@@ -30,7 +31,7 @@ from bitebyte.backup.formats import (
 )
 from bitebyte.backup.inspection import read_health
 from bitebyte.backup.reading import RestoreTarget
-from bitebyte.backup.restoration import Restored, choose_backups, restore, restore_first_intact
+from bitebyte.backup.restoration import Restored, choose_backups, first_intact, restore
 from bitebyte.backup.store import BackupStore
 from bitebyte.backup.verification import verify_backup
 from bitebyte.config import load_node_config
@@ -83,9 +84,9 @@ def _flip_bit(path: Path) -> None:
 
 async def _restore(store: BackupStore, dsn: str, *, allow_partial: bool = False) -> Restored:
     names = await choose_backups(store, None, RestoreTarget())
-    return await restore_first_intact(
+    restore_one = partial(
+        restore,
         store,
-        names,
         until=RestoreTarget(),
         dsn=dsn,
         new=NEW,
@@ -93,6 +94,7 @@ async def _restore(store: BackupStore, dsn: str, *, allow_partial: bool = False)
         is_named=False,
         read_later=read_later_access,
     )
+    return await first_intact(names, restore_one)
 
 
 @pytest.mark.parametrize("damage", [Path.unlink, _flip_bit])

@@ -16,7 +16,7 @@ from bitebyte.backup.formats import Origin
 from bitebyte.backup.lineages import Lineage, with_descendants
 from bitebyte.backup.log_archive import LogArchive
 from bitebyte.backup.reading import RestoreTarget
-from bitebyte.backup.restoration import choose_backup, restore
+from bitebyte.backup.restoration import choose_backups, restore
 from bitebyte.backup.store import BackupStore
 from bitebyte.domain.admin.moderation import ModerateAccount
 from bitebyte.main.later_access import read_later_access
@@ -112,7 +112,7 @@ async def test_deleted_bar_comes_back_without_ended_access_or_used_receipt_numbe
     tmp_path: Path,
 ) -> None:
     store, point = await _record_history(tmp_path)
-    name = await choose_backup(store, None, point)
+    name, *_ = await choose_backups(store, None, point)
     server = await EmbeddedPostgres.start(tmp_path / "new")
     try:
         await restore(

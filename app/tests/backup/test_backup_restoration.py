@@ -43,7 +43,7 @@ from bitebyte.backup.formats import (
     encode_segment,
 )
 from bitebyte.backup.reading import RestoreTarget, read_manifest, stored_snapshot
-from bitebyte.backup.restoration import choose_backup, restore
+from bitebyte.backup.restoration import choose_backups, restore
 from bitebyte.backup.store import BackupStore
 from bitebyte.backup.verification import verify_backup
 from bitebyte.domain.apply import apply
@@ -157,7 +157,7 @@ async def test_backup_in_format_1_can_still_be_restored(tmp_path: Path) -> None:
     sample = Path(__file__).with_name("format-1")
     store = await BackupStore.open(str(sample / "store"), PASSWORD)
     told = msgspec.json.decode((sample / "evening.json").read_bytes())
-    name = await choose_backup(store, None, RestoreTarget())
+    name, *_ = await choose_backups(store, None, RestoreTarget())
     evening = BackedUpBar(
         sample / "store", "", name, *told["orders"][:2], 0, *told["orders"][2:], 0
     )
@@ -260,7 +260,7 @@ async def test_restore_rejects_a_renamed_backup(
 ) -> None:
     """An attacker with write access but no password can still move objects."""
     _rename_backup(store, evening.backup)
-    name = await choose_backup(store, None, RestoreTarget())
+    name, *_ = await choose_backups(store, None, RestoreTarget())
     with pytest.raises(BackupDamaged, match="belongs to another backup"):
         await restore(store, name, until=RestoreTarget(), dsn=postgres_dsn, new=NEW)
 
@@ -285,7 +285,7 @@ async def test_restore_target_outside_the_archive_reports_the_available_range(
     store: BackupStore, evening: BackedUpBar, postgres_dsn: str
 ) -> None:
     with pytest.raises(BackupNotFound, match=f"backup that old. The oldest is {evening.backup.id}"):
-        await choose_backup(store, None, RestoreTarget(time_ms=1))
+        await choose_backups(store, None, RestoreTarget(time_ms=1))
     beyond = RestoreTarget(index=evening.log_index + 1)
     with pytest.raises(BackupNotFound, match=f"up to entry {evening.log_index}, not"):
         await restore(store, evening.backup, until=beyond, dsn=postgres_dsn, new=NEW)

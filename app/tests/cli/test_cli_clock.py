@@ -21,7 +21,7 @@ from bitebyte.api.admin.app import create_admin_app
 from bitebyte.api.admin.clock import clock_router
 from bitebyte.api.admin.listener import serving_admin
 from bitebyte.cli import app
-from bitebyte.doctor.checks import log_time_findings
+from bitebyte.doctor.checks import judge_running_bar
 from bitebyte.doctor.cluster_report import parse_report
 from bitebyte.domain.cluster.log_time import Redating, redated
 from bitebyte.domain.invariants import check
@@ -70,7 +70,8 @@ async def a_bar(server: EmbeddedPostgres, folder: Path) -> AsyncGenerator[tuple[
 
 
 async def findings(http: Http) -> list[str]:
-    return [one.remedy for one in log_time_findings(parse_report(await http.get("/cluster")))]
+    found = judge_running_bar(parse_report(await http.get("/cluster")), "")
+    return [one.remedy for one in found if one.about == "clock"]
 
 
 def test_clock_reset_corrects_future_dates_and_keeps_orders_and_idempotency_keys(

@@ -35,7 +35,7 @@ def report(
         term=term,
         leader_id=leader,
         node=SelfReport(id=by),
-        state=StateReport(index=1, hash="00"),
+        state=StateReport(index=1),
         members=tuple(
             MemberReport(
                 id=str(number),

@@ -13,7 +13,9 @@ from typer.testing import CliRunner
 
 from bitebyte.cli import app
 from bitebyte.doctor import machine, probes, public_url
+from bitebyte.home.folder import Identity, write_identity
 from bitebyte.service.kernel.proxy_check import ProxyCheck
+from bitebyte.transport import SiteTls
 from bitebyte_e2e.ports import free_ports
 
 MOUNTS = """\
@@ -88,20 +90,48 @@ def test_doctor_reads_the_postgresql_version_of_existing_data(tmp_path: Path) ->
 def test_port_probe_detects_a_port_in_use_and_releases_a_free_one() -> None:
     with socket.create_server(("127.0.0.1", 0)) as listening:
         number = listening.getsockname()[1]
-        assert machine.try_port("--listen", "127.0.0.1", number).error_number == errno.EADDRINUSE
+        assert machine.try_port("127.0.0.1", number) == errno.EADDRINUSE
     for _ in range(2):
-        assert machine.try_port("--listen", "127.0.0.1", number).error_number is None
+        assert machine.try_port("127.0.0.1", number) is None
 
 
-def test_peer_probe_reads_clock_offset_and_report_and_rejects_other_servers() -> None:
+def test_other_machine_is_checked_for_its_clock_and_its_bar(closed_url: str) -> None:
     with serve(cluster_body(leader="1")) as url:
-        other = probes.ask_other(url)
-        assert other.error is None
-        assert abs(other.ahead_s) < 5
-        assert probes.ask_own(url, "7") == other.report
+        own = probes.ask_own(url, "7")
+        assert own is not None
         assert probes.ask_own(url, "8") is None, "it is another bar's"
+        assert [one.level for one in probes.check_other(url, own)] == ["ok"]
+    with serve(cluster_body(leader="1") | {"cluster_id": "8"}) as url:
+        _, other = probes.check_other(url, own)
+    assert (other.level, other.text) == ("warning", "belongs to another bar")
+    assert "this bar's machines" in other.remedy
     with serve({"hello": "world"}) as url:
-        assert probes.ask_other(url).error == "not a BiteByte node"
+        assert [one.text for one in probes.check_other(url, own)] == ["not a BiteByte node"]
+    [silent] = probes.check_other(closed_url, own)
+    assert (silent.level, "running" in silent.remedy) == ("warning", True)
+
+
+def test_member_is_checked_by_connecting_to_its_peer_port() -> None:
+    with socket.create_server(("127.0.0.1", 0)) as listening:
+        port = listening.getsockname()[1]
+        assert probes.check_peer("node-2", "127.0.0.1", port).level == "ok"
+    finding = probes.check_peer("node-2", "127.0.0.1", port)
+    assert (finding.level, "firewall" in finding.remedy) == ("warning", True)
+    assert f"unreachable at 127.0.0.1:{port}" in finding.text
+
+
+def test_unusable_certificate_files_are_a_problem(tmp_path: Path) -> None:
+    finding = probes.check_certificate("site", SiteTls(tmp_path / "a.crt", tmp_path / "a.key"))
+    assert (finding.level, finding.remedy) == ("problem", "Check the file paths")
+
+
+def test_doctor_does_not_report_ports_that_the_running_bar_itself_uses(tmp_path: Path) -> None:
+    write_identity(tmp_path, Identity(cluster_id=7, member_id=1))
+    with serve(cluster_body(leader="1")) as url:
+        options = [f"--data={tmp_path}", f"--listen={url.removeprefix('http://')}"]
+        said = CliRunner().invoke(app, ["doctor", *options]).stdout
+    assert "orders are being taken" in said
+    assert " port " not in said
 
 
 def doctor(*arguments: str, exit_code: int) -> list[dict[str, str]]:

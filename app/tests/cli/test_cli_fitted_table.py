@@ -99,5 +99,5 @@ def test_status_output_fits_the_terminal_without_truncation(columns: int) -> Non
     assert "…" not in result.stdout
     row = next(line for line in lines if line.startswith("node-1"))
     assert row.split() == [
-        *("node-1", "follower", "voter", "healthy", "4", "1,230", "1,234", "99", "%", "0.1.0")
+        *("node-1", "follower", "voter", "healthy", "4", "1,230", "1,234", "0.1.0")
     ]

@@ -1,17 +1,15 @@
 """Every status command says whether orders are being taken, why not, and what to type next."""
 
 from collections.abc import Callable
-from dataclasses import replace
 from pathlib import Path
 from typing import Any
 
 import pytest
 from cluster_double import cluster_body, serve
-from test_cli_doctor_checks import WELL
 from typer.testing import CliRunner
 
 from bitebyte.cli import app
-from bitebyte.doctor.checks import examine
+from bitebyte.doctor.checks import judge_running_bar
 from bitebyte.doctor.cluster_report import parse_report
 from bitebyte.domain.kernel.roster import LEVEL_FLOOR
 from bitebyte.home.folder import Identity, Running, write_identity, write_running
@@ -51,7 +49,7 @@ def machine_list(body: Body, folder: Path) -> str:
 
 
 def doctor(body: Body, _: Path) -> str:
-    findings = examine(replace(WELL, own=parse_report(body)))
+    findings = list(judge_running_bar(parse_report(body), "2.0"))
     [orders] = [one for one in findings if one.about == "orders"]
     assert (orders.level == "problem") == ("NOT" in orders.text)
     return " ".join(f"{one.text}. {one.remedy}" for one in findings)

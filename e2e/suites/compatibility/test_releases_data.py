@@ -178,7 +178,7 @@ async def test_a_backup_is_verified_and_restored_with_its_archived_log(
     sample = read_sample(folder)
     shutil.unpack_archive(folder / "backup.tar", tmp_path / "backups")
     store = await BackupStore.open(str(tmp_path / "backups"), PASSWORD)
-    name = await restoration.choose_backup(store, None, RestoreTarget())
+    name, *_ = await restoration.choose_backups(store, None, RestoreTarget())
     await verify_backup(
         store, name, server_dsn=server.dsn, now_ms=sample.end_ms, program_version="test"
     )

@@ -14,7 +14,7 @@ from bitebyte.backup.errors import BackupNameTaken
 from bitebyte.backup.formats import BackupName
 from bitebyte.backup.log_archive import LogArchive
 from bitebyte.backup.reading import RestoreTarget
-from bitebyte.backup.restoration import choose_backup, restore
+from bitebyte.backup.restoration import choose_backups, restore
 from bitebyte.backup.retention import apply_retention
 from bitebyte.backup.store import BackupStore
 from bitebyte.backup.verification import verify_backup
@@ -64,7 +64,7 @@ async def _back_up_and_restore(place: str, folder: Path) -> tuple[BackupName, in
     server = await EmbeddedPostgres.start(folder)
     try:
         dsn, source = server.dsn, BackupSource(server.dsn)
-        old = await choose_backup(sample, None, RestoreTarget())
+        old, *_ = await choose_backups(sample, None, RestoreTarget())
         await restore(sample, old, until=RestoreTarget(), dsn=dsn, new=BAR)
         unverified = await create_backup(source, store, now_ms=0, program_version="test")
         name = await create_backup(source, store, now_ms=0, program_version="test")
@@ -91,7 +91,7 @@ def test_backup_and_restore_work_on_an_exfat_stick(tmp_path: Path, folder: Path)
 
     async def read_again(place: str) -> None:
         store = await BackupStore.open(place, PASSWORD)
-        assert await choose_backup(store, None, RestoreTarget()) == name
+        assert (await choose_backups(store, None, RestoreTarget()))[0] == name
         assert (await store.segments(BAR.cluster_id))[-1].last_index == index
 
     with exfat_stick(tmp_path) as stick:
