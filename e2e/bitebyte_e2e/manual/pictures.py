@@ -26,6 +26,22 @@ from bitebyte_e2e.waiting import wait_until
 PICTURES_DIR: Final = REPOSITORY / "docs" / "pictures"
 WEBP_QUALITY: Final = 80
 _WORK: Final = f"/work/{BAR_SLUG}"
+_HOME_SLUG: Final = "kitchen-bar"
+_HOME_BOTTLES: Final = {
+    "Tanqueray": "0.5",
+    "Smirnoff": "0.75",
+    "Havana Club 3": "0.25",
+    "Buffalo Trace": "1.5",
+    "Laphroaig 10": "0.75",
+    "Olmeca Altos Plata": "1",
+    "Campari": "0.5",
+    "Cointreau": "0.75",
+    "Aperol": "0.25",
+    "Kahlúa": "1",
+    "Martini Rosso": "0.5",
+    "Angostura bitters": "0.75",
+}
+"""The home bar's shelf, with the number of bottles of each."""
 _TWO_FRAMES: Final = """document.fonts.ready.then(() =>
   new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done))))"""
 
@@ -39,7 +55,6 @@ class Picture(NamedTuple):
     text: str
     """Sample data that the page shows once it has loaded."""
     prepare: Callable[[Page], None] | None = None
-    bar_kind: str = "venue"
 
 
 def _ring_up_a_round(page: Page) -> None:
@@ -70,9 +85,10 @@ PICTURES: Final = {
     "comp": Picture("merchant", PHONE, f"{_WORK}/tabs/{{tab}}", "Negroni", _comp_a_drink),
     "till": Picture("merchant", PHONE, f"{_WORK}/till", "€150.00"),
     "reports": Picture("merchant", DESKTOP, f"{_WORK}/reports", "Top seller"),
-    "shelf": Picture("merchant", PHONE, f"{_WORK}/classics", "Green Chartreuse", bar_kind="home"),
+    "shelf": Picture("merchant", PHONE, f"/work/{_HOME_SLUG}/classics", "Campari"),
 }
-"""The pictures by file name, without `.webp`."""
+"""The pictures by file name, without `.webp`. The shelf is last, because its bar adds a bar
+switcher to every page."""
 ANIMATION: Final = "failover"
 NAMES: Final = (*PICTURES, ANIMATION)
 """The animation comes last, because it clears the board."""
@@ -119,12 +135,13 @@ def _new_page(
         yield page
 
 
-@contextmanager
-def _bar_of_kind(demo: DemoProcess, kind: str) -> Generator[None]:
+def _open_home_bar(demo: DemoProcess) -> None:
+    """Gives the demo's owner a home bar too, since the venue has far more stock than a host."""
+    bar = {"name": "Kitchen Bar", "slug": _HOME_SLUG, "currency": "EUR", "timezone": TIMEZONE}
     with demo.client("merchant", demo.urls[0]) as owner:
-        owner.expect(200, "PATCH", f"/bars/{BAR_SLUG}", json={"kind": kind})
-        yield
-        owner.expect(200, "PATCH", f"/bars/{BAR_SLUG}", json={"kind": "venue"})
+        owner.expect(201, "POST", "/bars", json=bar | {"kind": "home"})
+        bottles = [{"name": name, "amount": amount} for name, amount in _HOME_BOTTLES.items()]
+        owner.add_to_shelf(_HOME_SLUG, *bottles)
 
 
 def _record(browser: Browser, demo: DemoProcess) -> bytes:
@@ -139,10 +156,7 @@ def _record(browser: Browser, demo: DemoProcess) -> bytes:
 
 def _take(browser: Browser, demo: DemoProcess, picture: Picture, ids: dict[str, str]) -> bytes:
     """Returns a PNG of the visible part of the page."""
-    with (
-        _bar_of_kind(demo, picture.bar_kind),
-        _new_page(browser, demo.urls[0], picture.size, demo.account(picture.role)) as page,
-    ):
+    with _new_page(browser, demo.urls[0], picture.size, demo.account(picture.role)) as page:
         settle = _watch_requests(page)
         page.goto(picture.path.format(**ids))
         text = page.get_by_role("main").get_by_text(picture.text).filter(visible=True)
@@ -197,6 +211,8 @@ def main(names: Sequence[str] = NAMES) -> None:
         ids = _order_as_guest(demo)
         for name in sorted({*names}, key=NAMES.index):
             path = PICTURES_DIR / f"{name}.webp"
+            if name == "shelf":
+                _open_home_bar(demo)
             if name == ANIMATION:
                 path.write_bytes(_record(browser, demo))
             else:
