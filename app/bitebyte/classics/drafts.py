@@ -4,7 +4,7 @@ from typing import Final, Literal
 
 from bitebyte.classics.library import Line
 from bitebyte.domain.kernel.units import divide_half_up, find_unit, format_amount
-from bitebyte.files.measures.draft_line import DraftLine
+from bitebyte.measures.draft_line import DraftLine
 
 VolumeUnit = Literal["ml", "oz"]
 

@@ -28,7 +28,7 @@ from bitebyte.classics.links import counts_as, is_heading, served_by
 from bitebyte.classics.product_names import base_unit_of_kind
 from bitebyte.classics.typed_name import TypedName, typed_name
 from bitebyte.classics.vocabulary import cached, name_words, vocabulary
-from bitebyte.files.measures.ingredient_text import LENGTH_MAX, only_describes
+from bitebyte.measures.ingredient_text import LENGTH_MAX, only_describes
 
 _OPTIONS_MAX: Final = 8
 """More than any recipe lists. It bounds the work for one name."""

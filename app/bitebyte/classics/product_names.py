@@ -19,7 +19,7 @@ from bitebyte.classics.library import Group, library
 from bitebyte.classics.links import served_by
 from bitebyte.classics.vocabulary import Words, cached, name_words, vocabulary, without_links
 from bitebyte.domain.inventory.fruit import YIELDS, Yield
-from bitebyte.files.measures.known_measures import WHOLE_WORDS
+from bitebyte.measures.known_measures import WHOLE_WORDS
 
 _WHOLE: Final = frozenset(name_words(" ".join(WHOLE_WORDS)))
 _OF_PRODUCE: Final = _WHOLE.union(name_words("free range"))

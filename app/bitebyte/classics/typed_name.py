@@ -7,7 +7,7 @@ from bitebyte.classics.library import Kind
 from bitebyte.classics.product_names import ProductName, read_product
 from bitebyte.classics.vocabulary import cached, name_words, vocabulary
 from bitebyte.domain.kernel.names import fold
-from bitebyte.files.tables.headers import name_key
+from bitebyte.measures.characters import name_key
 
 
 @dataclass(frozen=True, slots=True)

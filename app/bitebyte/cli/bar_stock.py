@@ -33,8 +33,8 @@ lazy from bitebyte.domain.inventory.pack_counts import agrees
 lazy from bitebyte.domain.kernel.currencies import format_price
 lazy from bitebyte.domain.kernel.names import fold
 lazy from bitebyte.domain.kernel.units import UNITS, divide_half_up, format_amount
-lazy from bitebyte.files.measures.parser import format_amount_of
 lazy from bitebyte.files.tables.formula_escaping import escape_cell
+lazy from bitebyte.measures.parser import format_amount_of
 
 _PAGE_ITEMS: Final = 100
 _TENTHS: Final = 10

@@ -74,7 +74,7 @@ SLOW_IMPORTS = {
     "asyncio",
     "bitebyte.config.addresses",
     "bitebyte.domain.kernel.names",
-    "bitebyte.files.vocabulary",
+    "bitebyte.vocabulary",
     "bitebyte.transport",
     "cryptography",
     "prometheus_client",

@@ -9,7 +9,7 @@ from bitebyte.files.menus.format_detection import choose_parser
 from bitebyte.files.menus.parsed_menu import ParsedMenu
 from bitebyte.files.menus.recipe_lines import ReadOptions
 from bitebyte.files.tables.column_mapping import MappingOverrides, Question
-from bitebyte.files.vocabulary import word_table
+from bitebyte.vocabulary import word_table
 
 CODES = {"a": "gluten", "c": "eggs", "g": "milk", "m": "mustard", "1": "gluten", "7": "milk"}
 

@@ -17,11 +17,11 @@ from bitebyte.domain.menu.import_commands import (
 from bitebyte.domain.menu.menu_import import UNPRICED, ImportProduct, MenuImport
 from bitebyte.domain.menu.product import Product
 from bitebyte.domain.menu.product_commands import UpdateProduct
-from bitebyte.files.measures.ingredient_text import split_ingredient
 from bitebyte.files.menus.format_detection import choose_parser
 from bitebyte.files.menus.json_menu import parse_json
 from bitebyte.files.menus.parsed_menu import ParsedMenu
 from bitebyte.files.menus.recipe_lines import CurrentMenu, ReadOptions
+from bitebyte.measures.ingredient_text import split_ingredient
 
 # Written for these tests, in the form of https://schema.org/Recipe.
 DAIQUIRI = {

@@ -18,7 +18,7 @@ from bitebyte.files.stock.stock_table import read_stock_file
 from bitebyte.files.stock.table_fields import DELIVERY, STOCKTAKE
 from bitebyte.files.tables.column_mapping import Layout, MappingOverrides
 from bitebyte.files.tables.sheets import SheetError
-from bitebyte.files.vocabulary import word_table
+from bitebyte.vocabulary import word_table
 
 FILES = 150
 MEANINGS = word_table("headers", "meanings")

@@ -8,16 +8,16 @@ from measure_corpus import OPTIONAL, READ, REFUSED, REFUSED_OTHERWISE, spellings
 
 from bitebyte.domain.kernel.limits import QUANTITY_BASE_MAX
 from bitebyte.domain.kernel.units import UNITS, parse_quantity
-from bitebyte.files.measures.known_measures import MEASURES, UNSIZED_NAMES, Measure
-from bitebyte.files.measures.numbers import parse_decimal, spell
-from bitebyte.files.measures.parser import (
+from bitebyte.measures.known_measures import MEASURES, UNSIZED_NAMES, Measure
+from bitebyte.measures.numbers import parse_decimal, spell
+from bitebyte.measures.parser import (
     Reading,
     describe_quantity,
     read_measure,
     suggested_size,
 )
-from bitebyte.files.measures.term import MeasureRefused
-from bitebyte.files.measures.tokens import LENGTH_MAX, tokenize
+from bitebyte.measures.term import MeasureRefused
+from bitebyte.measures.tokens import LENGTH_MAX, tokenize
 
 BOUNDED_LENGTH = 600
 """The most characters in one reason, or in all notes together, so that they stay readable."""

@@ -9,13 +9,13 @@ from measure_corpus import spellings
 
 from bitebyte.domain.inventory.ingredient_details import IngredientUnits, parse_conversion
 from bitebyte.domain.kernel.units import parse_quantity
-from bitebyte.files.measures.ingredient_text import LENGTH_MAX, split_ingredient
-from bitebyte.files.measures.parser import read_measure
-from bitebyte.files.measures.term import MeasureRefused
 from bitebyte.files.menus.recipe_lines import read_amount
 from bitebyte.files.stock.amounts import StockItem
 from bitebyte.files.stock.stock_table import read_stock_file
 from bitebyte.files.tables.column_mapping import MappingOverrides
+from bitebyte.measures.ingredient_text import LENGTH_MAX, split_ingredient
+from bitebyte.measures.parser import read_measure
+from bitebyte.measures.term import MeasureRefused
 
 READ = {
     "100000 ul": "加满; completar con; compléter avec",

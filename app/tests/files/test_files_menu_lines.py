@@ -14,7 +14,6 @@ from measure_corpus import READ, REFUSED, REFUSED_OTHERWISE, spellings
 from bitebyte.domain.inventory.ingredient_details import parse_conversion
 from bitebyte.domain.menu.import_commands import CreateMenuImport
 from bitebyte.domain.menu.menu_import import MenuImport
-from bitebyte.files.measures.parser import parse_stated_sizes
 from bitebyte.files.menus.import_preview import preview_commit
 from bitebyte.files.menus.json_menu import parse_json, to_json
 from bitebyte.files.menus.parsed_menu import ParsedMenu
@@ -22,6 +21,7 @@ from bitebyte.files.menus.recipe_lines import LineReading, ReadOptions
 from bitebyte.files.menus.shelf import Shelf, Stock
 from bitebyte.files.menus.table_menu import parse_csv, to_csv
 from bitebyte.files.tables.columns import COLUMNS
+from bitebyte.measures.parser import parse_stated_sizes
 
 pytestmark = pytest.mark.part("components")
 

@@ -10,7 +10,6 @@ from xlsxwriter import Workbook
 
 from bitebyte.classics.brands import is_example_of
 from bitebyte.domain.menu.menu_import import ImportProduct
-from bitebyte.files.measures.ingredient_text import split_ingredient
 from bitebyte.files.menus.format_detection import choose_parser
 from bitebyte.files.menus.parsed_menu import ParsedMenu
 from bitebyte.files.menus.recipe_lines import CurrentMenu, ReadOptions
@@ -21,6 +20,7 @@ from bitebyte.files.stock.stock_table import StockFile, StockFileKind, read_stoc
 from bitebyte.files.tables.column_mapping import MappingOverrides
 from bitebyte.files.tables.sheets import SheetError
 from bitebyte.files.tables.workbook_cells import MARK
+from bitebyte.measures.ingredient_text import split_ingredient
 from bitebyte.service.file_io.workbooks import plain_cells
 
 

@@ -1,10 +1,10 @@
 from recipe_lines import LINES
 
-from bitebyte.files.measures.known_measures import UNSIZED_NAMES
-from bitebyte.files.measures.parser import parse_stated_sizes, suggested_size
 from bitebyte.files.menus.recipe_lines import LineReading, ReadOptions
 from bitebyte.files.menus.shelf import Shelf
 from bitebyte.files.menus.table_menu import parse_csv
+from bitebyte.measures.known_measures import UNSIZED_NAMES
+from bitebyte.measures.parser import parse_stated_sizes, suggested_size
 
 USUAL = parse_stated_sizes(
     ";".join(f"{name}:{' '.join(size)}" for name in UNSIZED_NAMES if (size := suggested_size(name)))

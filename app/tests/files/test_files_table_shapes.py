@@ -7,12 +7,12 @@ from msgspec.structs import replace
 
 from bitebyte.domain.menu.choices import ChoiceGroup, Option, RecipeChange
 from bitebyte.domain.menu.menu_import import UNPRICED
-from bitebyte.files.measures.regional_sizes import IMPERIAL_SIZES
 from bitebyte.files.menus.parsed_menu import ParsedMenu
 from bitebyte.files.menus.recipe_lines import CurrentMenu, ReadOptions
 from bitebyte.files.menus.shelf import Shelf, Stock
 from bitebyte.files.menus.table_menu import parse_csv
 from bitebyte.files.tables.column_mapping import MappingOverrides
+from bitebyte.measures.regional_sizes import IMPERIAL_SIZES
 
 
 def read(text: str, **options: Any) -> ParsedMenu:

@@ -6,11 +6,11 @@ from typing import Any
 import pytest
 
 from bitebyte.domain.menu.product_details import METHOD_LENGTH_MAX
-from bitebyte.files.measures.parser import parse_stated_sizes, read_measure
 from bitebyte.files.menus.format_detection import choose_parser
 from bitebyte.files.menus.menu_builder import ParsedMenu
 from bitebyte.files.menus.pasted_recipes import PastedRecipe, read_pasted
 from bitebyte.files.menus.recipe_lines import CurrentMenu, ReadOptions
+from bitebyte.measures.parser import parse_stated_sizes, read_measure
 
 GIN = ["2 oz Gin"]
 TABLE = "| Amount | Ingredient | Brand | / |--:|---|---|"

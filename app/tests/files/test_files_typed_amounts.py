@@ -3,7 +3,7 @@
 import pytest
 
 from bitebyte.domain.kernel.units import QuantityError
-from bitebyte.files.measures.typed_amounts import as_decimal
+from bitebyte.measures.typed_amounts import as_decimal
 
 
 def test_typed_numbers_become_plain_decimals():

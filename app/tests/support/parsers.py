@@ -33,9 +33,6 @@ from bitebyte.domain.kernel.limits import MENU_FILE_BYTES_MAX
 from bitebyte.domain.kernel.names import TextError, clean_email, clean_slug, clean_text
 from bitebyte.domain.kernel.roster import LEVEL_NEWEST
 from bitebyte.domain.kernel.units import QuantityError
-from bitebyte.files.measures.ingredient_text import split_ingredient
-from bitebyte.files.measures.parser import MeasureRefused, parse_stated_sizes, read_measure
-from bitebyte.files.measures.typed_amounts import as_decimal
 from bitebyte.files.menus.format_detection import choose_parser
 from bitebyte.files.menus.parsed_menu import ParsedMenu
 from bitebyte.files.menus.recipe_lines import ReadOptions
@@ -46,6 +43,9 @@ from bitebyte.files.tables.column_mapping import MappingOverrides
 from bitebyte.files.tables.sheets import SheetError
 from bitebyte.files.tables.workbook_cells import MARK
 from bitebyte.home.join_code import BadCode, Code, parse_code
+from bitebyte.measures.ingredient_text import split_ingredient
+from bitebyte.measures.parser import MeasureRefused, parse_stated_sizes, read_measure
+from bitebyte.measures.typed_amounts import as_decimal
 from bitebyte.node.envelope import (
     UnknownEntry,
     decode_envelope,

@@ -24,7 +24,7 @@ from bitebyte.domain.kernel.names import clean_email, clean_slug, clean_text
 from bitebyte.domain.kernel.units import parse_millionths
 from bitebyte.domain.menu.branding import is_color
 from bitebyte.domain.menu.choices import CHOICE_NAME_LENGTH_MAX
-from bitebyte.files.measures.typed_amounts import as_decimal
+from bitebyte.measures.typed_amounts import as_decimal
 
 INPUT_CHARACTERS_MAX: Final = 10_000
 """Longer text is rejected before any validator scans it."""

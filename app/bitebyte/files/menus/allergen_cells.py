@@ -15,7 +15,7 @@ from bitebyte.domain.kernel.allergens import ALLERGENS
 from bitebyte.files.tables.columns import NONE, NONE_WORDS
 from bitebyte.files.tables.corrections import list_items
 from bitebyte.files.tables.headers import ALLERGEN_WORDS, Words, phrases, words_of
-from bitebyte.files.vocabulary import word_list, word_table
+from bitebyte.vocabulary import word_list, word_table
 
 INCOMPLETE: Final = "incomplete"
 """Marks a product's list as partial. It is an item of the list, so no reader can overlook it."""

@@ -28,14 +28,14 @@ from bitebyte.domain.menu.choices import (
 )
 from bitebyte.domain.menu.product_details import ProductDetails, details_error
 from bitebyte.domain.menu.size_measures import measures_of
-from bitebyte.files.measures.parser import NO_SIZES
-from bitebyte.files.measures.term import MeasureRefused
 from bitebyte.files.menus.allergen_cells import listed_allergens
 from bitebyte.files.menus.details_text import Abv
 from bitebyte.files.menus.json_fields import DetailsError, ExactFields, read_value
 from bitebyte.files.menus.recipe_lines import read_amount
 from bitebyte.files.money.prices import PriceError, parse_price
 from bitebyte.files.tables.columns import NONE
+from bitebyte.measures.parser import NO_SIZES
+from bitebyte.measures.term import MeasureRefused
 
 _Count = Annotated[int, msgspec.Meta(ge=0, le=OPTIONS_MAX)]
 _Short = Annotated[str, msgspec.Meta(max_length=NAME_LENGTH_MAX)]

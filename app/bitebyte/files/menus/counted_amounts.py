@@ -16,11 +16,11 @@ from bitebyte.domain.inventory.ingredient_details import (
     parse_conversion,
 )
 from bitebyte.domain.kernel.units import UNITS, Quantity, QuantityError, parse_quantity
-from bitebyte.files.measures.known_measures import MEASURES, OWN_UNITS, WHOLE, WHOLE_WORDS, juice_ml
-from bitebyte.files.measures.parser import Reading, format_amount_of, read_measure
-from bitebyte.files.measures.term import MeasureRefused
-from bitebyte.files.measures.words import DESCRIPTIONS, JUICE
 from bitebyte.files.tables.headers import UNIT_WORDS, kind_of, phrases, words_of
+from bitebyte.measures.known_measures import MEASURES, OWN_UNITS, WHOLE, WHOLE_WORDS, juice_ml
+from bitebyte.measures.parser import Reading, format_amount_of, read_measure
+from bitebyte.measures.term import MeasureRefused
+from bitebyte.measures.words import DESCRIPTIONS, JUICE
 
 _CUT_SHARE: Final = Fraction(1, CITRUS_CUTS["wedge"])
 _CUTS: Final = {

@@ -41,9 +41,10 @@ from bitebyte.domain.menu.product_details import (
 )
 from bitebyte.files.menus.allergen_cells import INCOMPLETE, listed_allergens
 from bitebyte.files.menus.json_fields import DetailsError, ExactFields, Fields, read_value
-from bitebyte.files.money.decimal_numbers import plain_characters, without_exponent
+from bitebyte.files.money.decimal_numbers import without_exponent
 from bitebyte.files.tables.columns import NONE, NONE_WORDS
 from bitebyte.files.tables.corrections import list_items
+from bitebyte.measures.characters import plain_characters
 
 DAYS: Final = ("mon", "tue", "wed", "thu", "fri", "sat", "sun")
 DETAIL_COLUMNS: Final = ("glass", "method", "abv", "tags", "allergens", "hours", "garnish_text")

@@ -2,8 +2,8 @@
 
 import msgspec
 
-from bitebyte.files.measures.draft_line import DraftLine
 from bitebyte.files.menus.remarks import Remark
+from bitebyte.measures.draft_line import DraftLine
 
 
 class DraftPhoto(msgspec.Struct, frozen=True, gc=False):

@@ -10,7 +10,6 @@ from bitebyte.domain.kernel.limits import DESCRIPTION_LENGTH_MAX, NAME_LENGTH_MA
 from bitebyte.domain.kernel.names import fold
 from bitebyte.domain.menu.menu_import import UNPRICED, ImportProduct, KeptField
 from bitebyte.domain.menu.product_details import DetailsChange
-from bitebyte.files.measures.draft_line import DraftLine
 from bitebyte.files.menus.catalogue import read_status
 from bitebyte.files.menus.menu_builder import MenuBuilder
 from bitebyte.files.menus.remarks import Remark, line_remark, with_remarks
@@ -18,6 +17,7 @@ from bitebyte.files.menus.resolve import ResolvedLine
 from bitebyte.files.menus.sizes import DraftSizes, SizedDrink
 from bitebyte.files.menus.unfinished_lines import with_names
 from bitebyte.files.text.plain_text import plain_text
+from bitebyte.measures.draft_line import DraftLine
 
 _NAMES_NOTE: Final = "ingredients without amounts were added to the description, and use no stock"
 

@@ -30,12 +30,6 @@ from bitebyte.domain.menu.product_details import (
     WORDS_LENGTH_MAX,
     DetailsChange,
 )
-from bitebyte.files.measures.draft_line import DraftLine
-from bitebyte.files.measures.ingredient_text import (
-    second_ingredient,
-    split_ingredient,
-)
-from bitebyte.files.measures.numbers import ARTICLES
 from bitebyte.files.menus.allergen_cells import allergen_terms
 from bitebyte.files.menus.details_text import parse_abv
 from bitebyte.files.menus.draft import DraftRecipe
@@ -49,6 +43,12 @@ from bitebyte.files.menus.text_words import split_line
 from bitebyte.files.money.prices import check_currency, parse_price
 from bitebyte.files.tables.columns import NONE
 from bitebyte.files.text.plain_text import plain_text, shortened
+from bitebyte.measures.draft_line import DraftLine
+from bitebyte.measures.ingredient_text import (
+    second_ingredient,
+    split_ingredient,
+)
+from bitebyte.measures.numbers import ARTICLES
 
 _ABV: Final = re.compile(r"(?:[0-9.,]+ ?%? ?[-\N{EN DASH}] ?)?([0-9]{1,3})(?:[.,]([0-9]{1,20}))?")
 """Matches a percentage, or the upper end of a range."""

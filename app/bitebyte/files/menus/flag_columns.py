@@ -16,7 +16,7 @@ from bitebyte.files.tables.column_mapping import (
 )
 from bitebyte.files.tables.columns import FLAGS, NONE, NONE_WORDS, ON_SALE
 from bitebyte.files.tables.headers import allergen_in, phrases, read_heading, words_of
-from bitebyte.files.vocabulary import word_list
+from bitebyte.vocabulary import word_list
 
 _NO_FLAGS: Final = frozenset({"1", "-", "o", "j", "s", "t"})
 """A column of only these is a count, a size or a filler."""

@@ -6,18 +6,18 @@ from functools import lru_cache
 from typing import Final
 
 from bitebyte.domain.kernel.limits import RECIPE_LINES_MAX
-from bitebyte.files.measures.ingredient_text import (
+from bitebyte.files.menus.recipe_foods import is_liquid
+from bitebyte.files.menus.text_words import VERBS, any_of, is_sentence, mentions, starts_with
+from bitebyte.files.tables.headers import words_of
+from bitebyte.measures.ingredient_text import (
     LENGTH_MAX,
     is_placeholder,
     only_describes,
     split_at_label,
     split_ingredient,
 )
-from bitebyte.files.measures.numbers import ARTICLES
-from bitebyte.files.measures.words import DESCRIPTIONS, SILENT
-from bitebyte.files.menus.recipe_foods import is_liquid
-from bitebyte.files.menus.text_words import VERBS, any_of, is_sentence, mentions, starts_with
-from bitebyte.files.tables.headers import words_of
+from bitebyte.measures.numbers import ARTICLES
+from bitebyte.measures.words import DESCRIPTIONS, SILENT
 
 GARNISH_LENGTH_MAX: Final = 40
 """A longer garnish is treated as a description, not as an ingredient."""

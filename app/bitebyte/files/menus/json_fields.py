@@ -12,9 +12,9 @@ from typing import Any, Final, cast
 import msgspec
 from msgspec import inspect
 
-from bitebyte.files.money.decimal_numbers import plain_characters
 from bitebyte.files.tables.columns import FLAGS
 from bitebyte.files.text.lenient_json import Object
+from bitebyte.measures.characters import plain_characters
 
 _INTEGER: Final = re.compile(r"(-?[0-9]{1,18})(?:\.0+)?")
 _SURROGATE: Final = re.compile("[\ud800-\udfff]")

@@ -43,8 +43,6 @@ from bitebyte.domain.menu.menu_import import (
 from bitebyte.domain.menu.product import Product, RecipeLine
 from bitebyte.domain.menu.product_details import LineStock, UnfinishedLine
 from bitebyte.domain.menu.variants import written_volume
-from bitebyte.files.measures.draft_line import DraftLine
-from bitebyte.files.measures.ingredient_text import split_ingredient
 from bitebyte.files.menus.book_fields import NO_BOOK, ExportedBook, with_usable_book_fields
 from bitebyte.files.menus.catalogue import STATUS, ExportScope, exported_sections, write_status
 from bitebyte.files.menus.choices_text import write_choices, write_contents
@@ -92,7 +90,6 @@ from bitebyte.files.menus.menu_builder import MenuBuilder
 from bitebyte.files.menus.parsed_menu import ParsedMenu
 from bitebyte.files.menus.recipe_lines import NO_OPTIONS, ReadOptions
 from bitebyte.files.menus.table_menu import parse_csv
-from bitebyte.files.money.decimal_numbers import plain_characters
 from bitebyte.files.money.prices import check_currency, parse_price
 from bitebyte.files.tables.headers import stored_unit
 from bitebyte.files.tables.json_records import flat_cells
@@ -101,6 +98,9 @@ from bitebyte.files.text.file_text import NotText, decode
 from bitebyte.files.text.json_values import amount_of, items_of, text_of
 from bitebyte.files.text.lenient_json import TOO_DEEP, Object, Unreadable, load_json
 from bitebyte.files.text.yaml_values import load_yaml
+from bitebyte.measures.characters import plain_characters
+from bitebyte.measures.draft_line import DraftLine
+from bitebyte.measures.ingredient_text import split_ingredient
 
 _NO_NOTE: Final = (0, "")
 _YAML_INGREDIENTS: Final = re.compile(rb"^[ -]{0,20}ingredients:", re.MULTILINE)

@@ -19,9 +19,6 @@ from typing import Any, Final, cast
 from msgspec.structs import replace
 
 from bitebyte.domain.kernel.limits import RECIPE_LINES_MAX
-from bitebyte.files.measures.draft_line import DraftLine
-from bitebyte.files.measures.ingredient_text import is_recipe_line, with_remark
-from bitebyte.files.measures.known_measures import MEASURES
 from bitebyte.files.menus.apps.mealie import mealie_recipe
 from bitebyte.files.menus.apps.paprika import paprika_recipe
 from bitebyte.files.menus.apps.tandoor import tandoor_recipe
@@ -33,7 +30,10 @@ from bitebyte.files.tables.headers import allergen_in, hint_in, read_heading
 from bitebyte.files.tables.json_records import Form, Record, find_records, has_price
 from bitebyte.files.text.json_values import amount_of, items_of, objects_of, text_of
 from bitebyte.files.text.lenient_json import Object
-from bitebyte.files.vocabulary import word_list, word_table
+from bitebyte.measures.draft_line import DraftLine
+from bitebyte.measures.ingredient_text import is_recipe_line, with_remark
+from bitebyte.measures.known_measures import MEASURES
+from bitebyte.vocabulary import word_list, word_table
 
 COCKTAILDB_LINES: Final = 15
 _UNITS: Final = {"topup": "top up"}

@@ -7,13 +7,13 @@ import msgspec
 
 from bitebyte.domain.kernel.limits import DESCRIPTION_LENGTH_MAX, NAME_LENGTH_MAX
 from bitebyte.domain.menu.product_details import PHOTO_CREDIT_LENGTH_MAX, SOURCE_LENGTH_MAX
-from bitebyte.files.measures.draft_line import DraftLine
 from bitebyte.files.menus.draft import DraftPhoto, DraftRecipe
 from bitebyte.files.menus.pasted_recipes import PASTED_LENGTH_MAX
 from bitebyte.files.menus.recipe_yield import read_servings
 from bitebyte.files.menus.web_page import declared_charset, recipes_in
 from bitebyte.files.text.file_text import NotText, decode
 from bitebyte.files.text.plain_text import plain_text
+from bitebyte.measures.draft_line import DraftLine
 
 RECIPES_MAX: Final = 20
 """More recipes than this would not fit a pasted text."""

@@ -35,7 +35,6 @@ from bitebyte.domain.menu.menu_import import (
 )
 from bitebyte.domain.menu.product_details import LineStock
 from bitebyte.files.entry_ledger import EntryLedger, EntryReport
-from bitebyte.files.measures.draft_line import DraftLine
 from bitebyte.files.menus.choices_text import read_choices, read_contents
 from bitebyte.files.menus.implied_ingredients import implied_by
 from bitebyte.files.menus.json_fields import DetailsError
@@ -57,6 +56,7 @@ from bitebyte.files.money.prices import PriceError
 from bitebyte.files.tables.column_mapping import TableMapping
 from bitebyte.files.text.file_text import NotText, decode
 from bitebyte.files.text.printable import printable
+from bitebyte.measures.draft_line import DraftLine
 
 MIB: Final = 1024 * 1024
 _FAULT_LENGTH_MAX: Final = 300

@@ -10,10 +10,6 @@ from msgspec.structs import replace
 from bitebyte.domain.kernel.limits import NAME_LENGTH_MAX, RECIPE_LINES_MAX
 from bitebyte.domain.kernel.units import Quantity
 from bitebyte.domain.menu.product_details import METHOD_LENGTH_MAX, WORDS_LENGTH_MAX
-from bitebyte.files.measures.draft_line import DraftLine
-from bitebyte.files.measures.ingredient_text import LENGTH_MAX, second_ingredient
-from bitebyte.files.measures.parser import NO_SIZES, read_measure
-from bitebyte.files.measures.term import MeasureRefused
 from bitebyte.files.menus.draft import DraftRecipe
 from bitebyte.files.menus.garnish_text import separate_lines
 from bitebyte.files.menus.recipe_lines import TYPED_LENGTH_MAX, is_ice, is_never_stocked
@@ -34,6 +30,10 @@ from bitebyte.files.menus.remarks import (
 )
 from bitebyte.files.menus.text_lacking import Listed
 from bitebyte.files.menus.text_words import Role, split_line
+from bitebyte.measures.draft_line import DraftLine
+from bitebyte.measures.ingredient_text import LENGTH_MAX, second_ingredient
+from bitebyte.measures.parser import NO_SIZES, read_measure
+from bitebyte.measures.term import MeasureRefused
 
 PASTED_LENGTH_MAX: Final = 20_000
 """Enough for all the text of a recipe's web page."""

@@ -37,7 +37,7 @@ from bitebyte.files.tables.headers import (
     phrases,
     words_of,
 )
-from bitebyte.files.vocabulary import word_list
+from bitebyte.vocabulary import word_list
 
 OPEN_PRICES: Final = phrases(word_list("cells", "open_prices"))
 _LARGE_UNITS: Final = frozenset(word_list("currencies", "large_units").split())

@@ -23,7 +23,6 @@ from msgspec.structs import replace
 
 from bitebyte.domain.kernel.limits import MENU_FILE_BYTES_MAX, MENU_FILE_ROWS_MAX, NAME_LENGTH_MAX
 from bitebyte.domain.kernel.names import fold
-from bitebyte.files.measures.ingredient_text import split_ingredient
 from bitebyte.files.menus.apps.bar_assistant import (
     SHELF_FILE,
     OwnedBottle,
@@ -62,6 +61,7 @@ from bitebyte.files.text.json_values import objects_of
 from bitebyte.files.text.lenient_json import TOO_DEEP, Object, Unreadable, ValueBudget, load_json
 from bitebyte.files.text.plain_text import plain_text
 from bitebyte.files.text.yaml_values import YAML_SEPARATORS, load_yaml
+from bitebyte.measures.ingredient_text import split_ingredient
 
 RECIPE_BYTES_MAX: Final = 256 * 1024
 """The limit on one recipe of a data pack. The largest in the public collection is 8 KiB."""

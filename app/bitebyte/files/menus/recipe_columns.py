@@ -4,7 +4,6 @@ import re
 from itertools import islice, takewhile
 from typing import Final
 
-from bitebyte.files.measures.ingredient_text import split_ingredient, split_list
 from bitebyte.files.tables.cell_kinds import (
     has_number,
     is_amount,
@@ -36,6 +35,7 @@ from bitebyte.files.tables.headers import (
     read_heading,
     words_of,
 )
+from bitebyte.measures.ingredient_text import split_ingredient, split_list
 
 _LAST_WORD: Final = re.compile(r"\s*[(\[]?\b\w+\.?[)\]]?$")
 _LEADING_NUMBER: Final = re.compile(r"[0-9]{1,4}")

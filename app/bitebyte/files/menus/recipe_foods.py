@@ -8,10 +8,10 @@ from bitebyte.classics.foods import Food, FoodFinder, food_lists, with_families
 from bitebyte.classics.library import library
 from bitebyte.classics.shelf import classic_named
 from bitebyte.classics.vocabulary import Words, name_words, vocabulary
-from bitebyte.files.measures.ingredient_text import LENGTH_MAX, split_ingredient
-from bitebyte.files.measures.words import DESCRIPTIONS, PREPARATION
 from bitebyte.files.menus.recipe_lines import is_never_stocked
 from bitebyte.files.menus.text_words import DRINK_WORDS, ends_with
+from bitebyte.measures.ingredient_text import LENGTH_MAX, split_ingredient
+from bitebyte.measures.words import DESCRIPTIONS, PREPARATION
 
 _CACHED_MAX: Final = 1_024
 """The reader asks about each line several times."""

@@ -19,12 +19,6 @@ from bitebyte.domain.kernel.units import (
 )
 from bitebyte.domain.menu.choices import Groups
 from bitebyte.domain.menu.menu_import import ImportProduct
-from bitebyte.files.measures.draft_line import typed_text
-from bitebyte.files.measures.known_measures import SHELF_UNITS
-from bitebyte.files.measures.numbers import starts_number
-from bitebyte.files.measures.parser import Reading, read_measure
-from bitebyte.files.measures.term import MeasureRefused
-from bitebyte.files.measures.tokens import tokenize
 from bitebyte.files.menus.counted_amounts import (
     as_eggs_or_fruit,
     as_squeezed,
@@ -37,7 +31,13 @@ from bitebyte.files.tables.headers import phrases, words_of
 from bitebyte.files.tables.typed_cells import without_grouping
 from bitebyte.files.text.code_pages import CodePage
 from bitebyte.files.text.printable import printable
-from bitebyte.files.vocabulary import word_list
+from bitebyte.measures.draft_line import typed_text
+from bitebyte.measures.known_measures import SHELF_UNITS
+from bitebyte.measures.numbers import starts_number
+from bitebyte.measures.parser import Reading, read_measure
+from bitebyte.measures.term import MeasureRefused
+from bitebyte.measures.tokens import tokenize
+from bitebyte.vocabulary import word_list
 
 _COUNT_AND_UNIT: Final = re.compile(r"(?P<count>[0-9.,/ ¼½¾]++)(?P<unit>.+)")
 TYPED_LENGTH_MAX: Final = 80

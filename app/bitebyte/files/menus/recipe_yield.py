@@ -16,13 +16,13 @@ from bitebyte.domain.kernel.units import (
     format_amount,
     parse_quantity,
 )
-from bitebyte.files.measures.draft_line import DraftLine
-from bitebyte.files.measures.numbers import starts_number
-from bitebyte.files.measures.parser import NO_SIZES, format_amount_of, read_measure
-from bitebyte.files.measures.term import MeasureRefused
-from bitebyte.files.measures.tokens import tokenize
 from bitebyte.files.tables.headers import phrases, without, words_of
-from bitebyte.files.vocabulary import word_list, word_table
+from bitebyte.measures.draft_line import DraftLine
+from bitebyte.measures.numbers import starts_number
+from bitebyte.measures.parser import NO_SIZES, format_amount_of, read_measure
+from bitebyte.measures.term import MeasureRefused
+from bitebyte.measures.tokens import tokenize
+from bitebyte.vocabulary import word_list, word_table
 
 SERVINGS_MAX: Final = 1_000
 

@@ -27,9 +27,6 @@ from bitebyte.domain.kernel.names import fold
 from bitebyte.domain.kernel.units import BASE_UNIT_NAMES, Quantity, QuantityError
 from bitebyte.domain.menu.menu_import import ImportRecipeLine
 from bitebyte.domain.menu.product import Wording
-from bitebyte.files.measures.draft_line import DraftLine
-from bitebyte.files.measures.parser import Reading
-from bitebyte.files.measures.term import MeasureRefused
 from bitebyte.files.menus.counted_amounts import (
     as_eggs_or_fruit,
     as_fruit_or_juice,
@@ -45,6 +42,9 @@ from bitebyte.files.menus.recipe_lines import is_ice, read_amount
 from bitebyte.files.menus.recipe_yield import per_serving
 from bitebyte.files.menus.shelf import AT_THIS_BAR, Match, Shelf, Stock, WordedName
 from bitebyte.files.tables.headers import with_brand
+from bitebyte.measures.draft_line import DraftLine
+from bitebyte.measures.parser import Reading
+from bitebyte.measures.term import MeasureRefused
 
 
 class Question(msgspec.Struct, frozen=True, gc=False):

@@ -10,9 +10,9 @@ from bitebyte.domain.inventory.ingredient_details import IngredientUnits, UnitCo
 from bitebyte.domain.kernel.names import fold
 from bitebyte.domain.kernel.units import UNITS, Quantity
 from bitebyte.domain.menu.product import Wording
-from bitebyte.files.measures.parser import NO_SIZES
 from bitebyte.files.menus.counted_amounts import with_cuts, with_yields
-from bitebyte.files.tables.headers import name_key
+from bitebyte.measures.characters import name_key
+from bitebyte.measures.parser import NO_SIZES
 
 AT_THIS_BAR: Final = "at this bar"
 

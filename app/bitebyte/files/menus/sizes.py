@@ -27,13 +27,13 @@ from bitebyte.domain.menu.product import RecipeLine
 from bitebyte.domain.menu.size_measures import complete_sizes
 from bitebyte.domain.menu.sizes import amount_fault, as_sizes, size_group
 from bitebyte.domain.menu.variants import Recipe, serving_base
-from bitebyte.files.measures.draft_line import DraftLine
-from bitebyte.files.measures.parser import read_measure
-from bitebyte.files.measures.term import MeasureRefused
 from bitebyte.files.menus.menu_builder import MenuBuilder
 from bitebyte.files.menus.resolve import ResolvedLine
 from bitebyte.files.tables.headers import UNIT_WORDS, phrases, words_of
-from bitebyte.files.vocabulary import word_list
+from bitebyte.measures.draft_line import DraftLine
+from bitebyte.measures.parser import read_measure
+from bitebyte.measures.term import MeasureRefused
+from bitebyte.vocabulary import word_list
 
 GROUP: Final = "Size"
 """The default name of the option group."""

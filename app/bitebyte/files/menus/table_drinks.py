@@ -10,7 +10,6 @@ from bitebyte.domain.kernel.limits import DESCRIPTION_LENGTH_MAX, PRICE_MINOR_MA
 from bitebyte.domain.kernel.names import fold
 from bitebyte.domain.menu.menu_import import UNPRICED
 from bitebyte.domain.menu.product_details import DetailsChange
-from bitebyte.files.measures.draft_line import DraftLine
 from bitebyte.files.menus.catalogue import STATUS
 from bitebyte.files.menus.details_text import DETAIL_COLUMNS, read_cells
 from bitebyte.files.menus.draft_drink import DraftDrink, left_out, take_draft
@@ -21,7 +20,7 @@ from bitebyte.files.menus.price_columns import OPEN_PRICES, named_prices, split_
 from bitebyte.files.menus.remarks import remarks_in
 from bitebyte.files.menus.sizes import GROUP, DraftSizes, Size
 from bitebyte.files.menus.table_rows import MenuRow
-from bitebyte.files.money.decimal_numbers import AmbiguousNumber, plain_characters
+from bitebyte.files.money.decimal_numbers import AmbiguousNumber
 from bitebyte.files.money.prices import PriceError
 from bitebyte.files.tables.column_mapping import Column
 from bitebyte.files.tables.columns import FLAGS
@@ -30,6 +29,8 @@ from bitebyte.files.tables.mapped_table import MappedTable
 from bitebyte.files.tables.typed_cells import read_money, without_grouping
 from bitebyte.files.text.lenient_json import Unreadable, load_json
 from bitebyte.files.text.plain_text import plain_text
+from bitebyte.measures.characters import plain_characters
+from bitebyte.measures.draft_line import DraftLine
 
 SECTION: Final = "Drinks"
 """The section for new products when the file has no sections."""

@@ -23,8 +23,6 @@ from bitebyte.domain.kernel.names import fold
 from bitebyte.domain.menu.menu_import import ImportProduct
 from bitebyte.domain.menu.product_details import TAG_LENGTH_MAX, TAGS_MAX
 from bitebyte.files.entry_ledger import Reason
-from bitebyte.files.measures.draft_line import DraftLine
-from bitebyte.files.measures.ingredient_text import split_ingredient, split_list
 from bitebyte.files.menus.details_text import DETAIL_COLUMNS
 from bitebyte.files.menus.flag_columns import allergen_scope, marked_allergens
 from bitebyte.files.menus.parsed_menu import names_note
@@ -46,6 +44,8 @@ from bitebyte.files.tables.mapped_table import MappedTable
 from bitebyte.files.tables.sheets import SheetError
 from bitebyte.files.tables.typed_cells import either_reading, without_grouping
 from bitebyte.files.text.plain_text import plain_text
+from bitebyte.measures.draft_line import DraftLine
+from bitebyte.measures.ingredient_text import split_ingredient, split_list
 
 _NAMES: Final = frozenset({"section", "product", "ingredient"})
 _OF_A_DRINK: Final = ("section", "product", "description")

@@ -9,7 +9,6 @@ from msgspec.structs import replace
 
 from bitebyte.domain.kernel.limits import DESCRIPTION_LENGTH_MAX, NAME_LENGTH_MAX, RECIPE_LINES_MAX
 from bitebyte.domain.menu.product_details import SOURCE_LENGTH_MAX, WORDS_LENGTH_MAX
-from bitebyte.files.measures.ingredient_text import is_placeholder, split_ingredient
 from bitebyte.files.menus.draft import DraftRecipe
 from bitebyte.files.menus.flag_columns import suggests_allergens
 from bitebyte.files.menus.garnish_text import garnish_in, unlisted_garnish
@@ -20,6 +19,7 @@ from bitebyte.files.menus.text_list import completed
 from bitebyte.files.menus.text_sentences import measured_in, split_comment, yield_in
 from bitebyte.files.menus.text_titles import name_in, read_title
 from bitebyte.files.menus.text_words import Role, split_line
+from bitebyte.measures.ingredient_text import is_placeholder, split_ingredient
 
 _LIMITS: Final[dict[Role, tuple[int, int]]] = {
     "name": (1, NAME_LENGTH_MAX),

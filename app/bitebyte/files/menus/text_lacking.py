@@ -6,9 +6,6 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import Final
 
 from bitebyte.domain.kernel.limits import RECIPE_LINES_MAX
-from bitebyte.files.measures.ingredient_text import split_ingredient
-from bitebyte.files.measures.parser import is_same_amount
-from bitebyte.files.measures.stated_amounts import amounts_in
 from bitebyte.files.menus.garnish_text import stems, without_garnish
 from bitebyte.files.menus.recipe_foods import foods_in
 from bitebyte.files.menus.recipe_lines import is_ice, is_never_stocked
@@ -21,6 +18,9 @@ from bitebyte.files.menus.text_sentences import (
     spread_amounts,
 )
 from bitebyte.files.menus.text_words import GARNISHES, GLASSES, Label, ends_with, is_tool, mentions
+from bitebyte.measures.ingredient_text import split_ingredient
+from bitebyte.measures.parser import is_same_amount
+from bitebyte.measures.stated_amounts import amounts_in
 
 _ADDRESS: Final = re.compile(r"(?:https?://|\]\()\S+")
 _LINES_MAX: Final = 2 * RECIPE_LINES_MAX

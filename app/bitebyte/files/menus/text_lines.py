@@ -10,13 +10,6 @@ from msgspec.structs import replace
 
 from bitebyte.domain.kernel.limits import MENU_FILE_ROWS_MAX
 from bitebyte.domain.menu.product_details import METHOD_LENGTH_MAX
-from bitebyte.files.measures.ingredient_text import (
-    LENGTH_MAX,
-    is_placeholder,
-    is_recipe_line,
-    split_ingredient,
-    split_list,
-)
 from bitebyte.files.menus.front_matter import Field, FrontMatter, Value
 from bitebyte.files.menus.recipe_foods import ends_in_food, foods_in
 from bitebyte.files.menus.recipe_lines import is_never_stocked
@@ -45,6 +38,13 @@ from bitebyte.files.menus.text_words import (
 from bitebyte.files.tables.cell_kinds import is_amount, is_measure, is_unit
 from bitebyte.files.tables.headers import read_heading, words_of
 from bitebyte.files.text.plain_text import plain_text
+from bitebyte.measures.ingredient_text import (
+    LENGTH_MAX,
+    is_placeholder,
+    is_recipe_line,
+    split_ingredient,
+    split_list,
+)
 
 Look = Literal["markup", "label", "preparation", "measured", "step", "short", "prose", "other"]
 """`short` may be a name or an ingredient. `other` is a link, a picture or a page's statistics."""

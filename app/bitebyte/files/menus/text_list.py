@@ -6,13 +6,13 @@ from typing import Final
 
 from bitebyte.domain.kernel.limits import RECIPE_LINES_MAX
 from bitebyte.domain.kernel.names import fold
-from bitebyte.files.measures.grammar import is_dusted
-from bitebyte.files.measures.ingredient_text import split_ingredient
 from bitebyte.files.menus.garnish_text import garnish_in, is_same_garnish, stems
 from bitebyte.files.menus.recipe_foods import is_liquid
 from bitebyte.files.menus.text_sentences import toppings_in
 from bitebyte.files.menus.text_words import GARNISHES, ends_with, split_line
 from bitebyte.files.tables.headers import words_of
+from bitebyte.measures.grammar import is_dusted
+from bitebyte.measures.ingredient_text import split_ingredient
 
 _NAME_WORDS_MAX: Final = 3
 _PARTS_MAX: Final = 6

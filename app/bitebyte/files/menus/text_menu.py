@@ -7,7 +7,6 @@ from typing import Final
 from msgspec.structs import replace
 
 from bitebyte.domain.kernel.limits import MENU_FILE_BYTES_MAX, NAME_LENGTH_MAX
-from bitebyte.files.measures.ingredient_text import split_ingredient
 from bitebyte.files.menus.archive_photos import label_of
 from bitebyte.files.menus.external_recipes import take_recipes
 from bitebyte.files.menus.menu_builder import MenuBuilder
@@ -24,6 +23,7 @@ from bitebyte.files.tables.headers import read_heading, words_of
 from bitebyte.files.tables.workbook_cells import holds_cells
 from bitebyte.files.text.file_text import NotText, decode
 from bitebyte.files.text.plain_text import plain_text
+from bitebyte.measures.ingredient_text import split_ingredient
 
 _SAMPLE_LENGTH_MAX: Final = 10_000
 """The characters by which a file is judged: enough for a page's preamble and its first recipe."""

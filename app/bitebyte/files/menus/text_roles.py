@@ -13,7 +13,6 @@ from msgspec.structs import replace
 
 from bitebyte.domain.kernel.names import fold
 from bitebyte.domain.menu.product_details import WORDS_LENGTH_MAX
-from bitebyte.files.measures.ingredient_text import is_recipe_line, split_ingredient
 from bitebyte.files.menus.flag_columns import suggests_allergens
 from bitebyte.files.menus.recipe_foods import ends_in_food, foods_in
 from bitebyte.files.menus.text_lacking import Listed
@@ -30,6 +29,7 @@ from bitebyte.files.menus.text_words import (
     is_tool,
     mentions,
 )
+from bitebyte.measures.ingredient_text import is_recipe_line, split_ingredient
 
 _ONE_LINE: Final = frozenset({"name", "glass", "servings", "price", "source"})
 _SHORT_STEP_WORDS_MAX: Final = 8

@@ -5,17 +5,17 @@ from itertools import islice
 from typing import Final
 
 from bitebyte.domain.kernel.limits import NAME_LENGTH_MAX
-from bitebyte.files.measures.ingredient_text import (
+from bitebyte.files.menus.recipe_foods import ends_in_food, foods_in
+from bitebyte.files.menus.recipe_lines import is_never_stocked
+from bitebyte.files.menus.text_words import VERBS, any_of, starts_with
+from bitebyte.measures.ingredient_text import (
     LENGTH_MAX,
     is_adjectives,
     is_recipe_line,
     split_ingredient,
 )
-from bitebyte.files.measures.numbers import NUMBER_WORDS
-from bitebyte.files.menus.recipe_foods import ends_in_food, foods_in
-from bitebyte.files.menus.recipe_lines import is_never_stocked
-from bitebyte.files.menus.text_words import VERBS, any_of, starts_with
-from bitebyte.files.vocabulary import word_table
+from bitebyte.measures.numbers import NUMBER_WORDS
+from bitebyte.vocabulary import word_table
 
 _COMMENT_WORDS_MIN: Final = 5
 """A shorter remark may tell one product from another, so it stays with the name."""

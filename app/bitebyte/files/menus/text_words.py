@@ -5,11 +5,11 @@ from typing import Final, Literal, get_args
 
 from msgspec.structs import replace
 
-from bitebyte.files.measures.draft_line import DraftLine
-from bitebyte.files.measures.ingredient_text import split_ingredient
-from bitebyte.files.measures.numbers import ARTICLES
 from bitebyte.files.tables.headers import Words, phrases, words_of
-from bitebyte.files.vocabulary import word_list, word_table
+from bitebyte.measures.draft_line import DraftLine
+from bitebyte.measures.ingredient_text import split_ingredient
+from bitebyte.measures.numbers import ARTICLES
+from bitebyte.vocabulary import word_list, word_table
 
 Role = Literal[
     "name", "ingredient", "step", "ignored",

@@ -6,9 +6,9 @@ from bitebyte.domain.kernel.limits import DESCRIPTION_LENGTH_MAX, NAME_LENGTH_MA
 from bitebyte.domain.kernel.names import TextError, clean_text, fold
 from bitebyte.domain.menu.menu_import import ImportProduct
 from bitebyte.domain.menu.product_details import UnfinishedLine
-from bitebyte.files.measures.ingredient_text import is_placeholder
 from bitebyte.files.menus.recipe_lines import is_never_stocked
 from bitebyte.files.menus.resolve import ResolvedLine
+from bitebyte.measures.ingredient_text import is_placeholder
 
 
 def is_lost(line: ResolvedLine) -> bool:

@@ -8,7 +8,6 @@ from typing import Any, Final
 
 import msgspec
 
-from bitebyte.files.measures.tokens import words
 from bitebyte.files.menus.draft import DraftPhoto, DraftRecipe
 from bitebyte.files.menus.external_recipes import take_recipes
 from bitebyte.files.menus.json_recipes import find_recipes
@@ -16,6 +15,7 @@ from bitebyte.files.menus.menu_builder import MenuBuilder
 from bitebyte.files.menus.parsed_menu import ParsedMenu
 from bitebyte.files.menus.recipe_lines import ReadOptions
 from bitebyte.files.text.plain_text import without_endless_references
+from bitebyte.measures.tokens import words
 
 _LINES: Final = "recipeIngredient"
 _LISTS: Final = {_LINES, "recipeInstructions", "itemListElement"}

@@ -6,13 +6,9 @@ from typing import Final
 
 from bitebyte.domain.kernel.currencies import EXPONENTS, exponent, format_price
 from bitebyte.domain.kernel.limits import PRICE_MINOR_MAX
-from bitebyte.files.money.decimal_numbers import (
-    AmbiguousNumber,
-    NotANumber,
-    plain_characters,
-    read_decimal,
-)
-from bitebyte.files.vocabulary import word_list, word_table
+from bitebyte.files.money.decimal_numbers import AmbiguousNumber, NotANumber, read_decimal
+from bitebyte.measures.characters import plain_characters
+from bitebyte.vocabulary import word_list, word_table
 
 
 def _by_sign() -> dict[str, frozenset[str]]:

@@ -25,19 +25,15 @@ from bitebyte.domain.kernel.units import (
     parse_millionths,
     parse_quantity,
 )
-from bitebyte.files.measures.known_measures import MEASURES, SHELF_UNITS, WHOLE, Measure
-from bitebyte.files.measures.numbers import NumberError, read_number
-from bitebyte.files.measures.parser import format_amount_of
-from bitebyte.files.measures.regional_sizes import IMPERIAL_SIZES, at_bar_size
-from bitebyte.files.measures.tokens import tokenize
-from bitebyte.files.money.decimal_numbers import (
-    NotANumber,
-    plain_characters,
-    read_decimal,
-    without_exponent,
-)
+from bitebyte.files.money.decimal_numbers import NotANumber, read_decimal, without_exponent
 from bitebyte.files.stock.plausibility import StockBaseline
 from bitebyte.files.tables.headers import UNIT_WORDS, kind_of, stored_unit, words_of
+from bitebyte.measures.characters import plain_characters
+from bitebyte.measures.known_measures import MEASURES, SHELF_UNITS, WHOLE, Measure
+from bitebyte.measures.numbers import NumberError, read_number
+from bitebyte.measures.parser import format_amount_of
+from bitebyte.measures.regional_sizes import IMPERIAL_SIZES, at_bar_size
+from bitebyte.measures.tokens import tokenize
 
 _FRACTIONS: Final = str.maketrans({"¼": " 1/4", "½": " 1/2", "¾": " 3/4", "\u2044": "/"})
 _TYPED: Final = re.compile(r"(?P<amount>[0-9.,][0-9.,' ]*+(?:/ ?[0-9]+)?)(?P<unit>[^0-9]*)")

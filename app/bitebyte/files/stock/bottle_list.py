@@ -22,15 +22,10 @@ from bitebyte.domain.kernel.names import TextError, clean_text
 from bitebyte.domain.kernel.units import Quantity, QuantityError, parse_quantity
 from bitebyte.domain.menu.menu_import import ImportRowError
 from bitebyte.files.entry_ledger import EntryLedger
-from bitebyte.files.measures.known_measures import WHOLE_WORDS
-from bitebyte.files.measures.numbers import NumberError, read_number
-from bitebyte.files.measures.parser import format_amount_of
-from bitebyte.files.measures.tokens import tokenize
-from bitebyte.files.measures.words import AFTER_A_NAME
 from bitebyte.files.menus.details_text import abv_percentages, parse_abv
 from bitebyte.files.menus.json_fields import DetailsError
 from bitebyte.files.menus.recipe_lines import is_ice
-from bitebyte.files.money.decimal_numbers import AmbiguousNumber, plain_characters
+from bitebyte.files.money.decimal_numbers import AmbiguousNumber
 from bitebyte.files.stock.amounts import (
     MIXED_WHOLE_PART,
     AmbiguousAmount,
@@ -75,7 +70,13 @@ from bitebyte.files.tables.typed_cells import either_reading
 from bitebyte.files.tables.workbook_cells import holds_cells, read_cells
 from bitebyte.files.text.file_text import NotText, decode
 from bitebyte.files.text.printable import printable
-from bitebyte.files.vocabulary import word_list
+from bitebyte.measures.characters import plain_characters
+from bitebyte.measures.known_measures import WHOLE_WORDS
+from bitebyte.measures.numbers import NumberError, read_number
+from bitebyte.measures.parser import format_amount_of
+from bitebyte.measures.tokens import tokenize
+from bitebyte.measures.words import AFTER_A_NAME
+from bitebyte.vocabulary import word_list
 
 BOTTLES_MAX: Final = 300
 """As many as a large bar has."""

@@ -3,7 +3,7 @@
 from typing import Final
 
 from bitebyte.files.tables.headers import phrases, words_of
-from bitebyte.files.vocabulary import word_list
+from bitebyte.vocabulary import word_list
 
 _PERCENTAGES: Final = {
     words: f"{percent}%"

@@ -8,7 +8,7 @@ from typing import Final
 
 from bitebyte.domain.kernel.limits import NAME_LENGTH_MAX
 from bitebyte.domain.kernel.units import QuantityError
-from bitebyte.files.money.decimal_numbers import AmbiguousNumber, plain_characters
+from bitebyte.files.money.decimal_numbers import AmbiguousNumber
 from bitebyte.files.stock.amounts import (
     CASE_SIZES,
     AmbiguousAmount,
@@ -31,6 +31,7 @@ from bitebyte.files.tables.column_mapping import Column
 from bitebyte.files.tables.headers import kind_of, words_of
 from bitebyte.files.tables.mapped_table import MappedTable
 from bitebyte.files.tables.typed_cells import either_reading
+from bitebyte.measures.characters import plain_characters
 
 TEXT_LENGTH_MAX: Final = 2 * NAME_LENGTH_MAX
 SHARES: Final = {

@@ -6,7 +6,7 @@ from typing import Final
 from bitebyte.files.stock.table_fields import names_waste
 from bitebyte.files.tables.columns import TOTALS
 from bitebyte.files.tables.headers import Words, phrases, without, words_of
-from bitebyte.files.vocabulary import word_list
+from bitebyte.vocabulary import word_list
 
 _PERIODS: Final = phrases(word_list("cells", "periods"))
 _DATE: Final = re.compile(r"\d[-._ ]\d|\d{4}|^\d+$|\(\d+\)")

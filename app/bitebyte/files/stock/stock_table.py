@@ -32,7 +32,6 @@ from bitebyte.files.entry_ledger import EntryReport
 from bitebyte.files.menus.format_detection import choose_parser
 from bitebyte.files.menus.json_menu import is_menu_document
 from bitebyte.files.menus.text_menu import parse_text
-from bitebyte.files.money.decimal_numbers import plain_characters
 from bitebyte.files.money.prices import PriceError
 from bitebyte.files.stock.amounts import (
     Packing,
@@ -70,7 +69,7 @@ from bitebyte.files.tables.column_mapping import (
     TableRefused,
 )
 from bitebyte.files.tables.columns import TOTALS
-from bitebyte.files.tables.headers import name_key, with_brand
+from bitebyte.files.tables.headers import with_brand
 from bitebyte.files.tables.json_reader import is_json
 from bitebyte.files.tables.mapped_table import MappedTable, read_table
 from bitebyte.files.tables.sheets import Row, SheetError
@@ -78,6 +77,7 @@ from bitebyte.files.tables.typed_cells import bounded_price
 from bitebyte.files.text.code_pages import CodePage
 from bitebyte.files.text.file_kinds import MENU, recognise
 from bitebyte.files.text.printable import printable
+from bitebyte.measures.characters import name_key, plain_characters
 
 StockFileKind = Literal["stocktake", "delivery"]
 

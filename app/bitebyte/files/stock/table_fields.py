@@ -54,7 +54,7 @@ from bitebyte.files.tables.headers import (
     without,
     words_of,
 )
-from bitebyte.files.vocabulary import word_list
+from bitebyte.vocabulary import word_list
 
 _SHARED: Final = (
     Field("ingredient", ("ingredient", "product"), is_vital=True),

@@ -8,7 +8,7 @@ from bitebyte.domain.kernel.limits import NAME_LENGTH_MAX
 from bitebyte.files.money.prices import is_price
 from bitebyte.files.tables.columns import ON_SALE
 from bitebyte.files.tables.headers import UNIT_WORDS, words_of
-from bitebyte.files.vocabulary import word_list
+from bitebyte.vocabulary import word_list
 
 CellTest = Callable[[str], object]
 

@@ -2,7 +2,7 @@
 
 from typing import Final
 
-from bitebyte.files.vocabulary import word_list
+from bitebyte.vocabulary import word_list
 
 COLUMNS: Final[tuple[str, ...]] = (
     "section",

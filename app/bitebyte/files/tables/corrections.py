@@ -11,10 +11,10 @@ from typing import Final
 
 from msgspec.structs import replace
 
-from bitebyte.files.measures.known_measures import MEASURES
 from bitebyte.files.money.prices import names_currency
 from bitebyte.files.tables.column_mapping import MappingError
 from bitebyte.files.tables.sheets import CellMarks, Row
+from bitebyte.measures.known_measures import MEASURES
 
 CORRECTION: Final = re.compile(r"#([0-9]{1,3})(@[0-9]{1,7}|[:~].+)=(.*)", re.DOTALL)
 _LIST_LENGTH_MAX: Final = 300

@@ -13,10 +13,8 @@ from typing import Final
 import msgspec
 
 from bitebyte.domain.inventory.ingredient_details import UnitConversion, spelled_unit
-from bitebyte.domain.kernel.names import fold
-from bitebyte.files.measures.known_measures import MEASURES, Measure
-from bitebyte.files.money.decimal_numbers import plain_characters
-from bitebyte.files.vocabulary import word_list, word_table
+from bitebyte.measures.known_measures import MEASURES, Measure
+from bitebyte.vocabulary import word_list, word_table
 
 HEADER_LENGTH_MAX: Final = 120
 """A cell with more characters than this is treated as prose, not as a header."""
@@ -56,11 +54,6 @@ def words_of_key(key: str) -> Words:
 @lru_cache(maxsize=_CACHED_MAX)
 def _words_of(text: str) -> Words:
     return tuple(map(_plain, _WORD.findall(unicodedata.normalize("NFKC", text))))
-
-
-def name_key(name: str) -> str:
-    """Normalises a name for comparison: folded, with ASCII digits and quotes."""
-    return fold(plain_characters(name))
 
 
 def with_brand(brand: str, name: str) -> str:

@@ -15,7 +15,7 @@ from typing import Any, Final, NamedTuple, cast
 
 from bitebyte.files.tables.headers import phrases, read_heading, words_of, words_of_key
 from bitebyte.files.text.lenient_json import Object, Unreadable
-from bitebyte.files.vocabulary import word_list
+from bitebyte.vocabulary import word_list
 
 _ITEM_LISTS: Final = phrases(word_list("headers", "item_lists"))
 _WRAPPERS: Final = phrases(word_list("headers", "wrappers")) | _ITEM_LISTS

@@ -11,11 +11,11 @@ from bitebyte.domain.kernel.units import divide_half_up
 from bitebyte.files.money.decimal_numbers import (
     AmbiguousNumber,
     NotANumber,
-    plain_characters,
     read_decimal,
     without_exponent,
 )
 from bitebyte.files.money.prices import PriceError, parse_price
+from bitebyte.measures.characters import plain_characters
 
 _GROUPED: Final = re.compile(
     r"(?P<number>[1-9][0-9]{0,2}(?:[.,' ][0-9]{3}){1,4}(?:[.,][0-9]{1,6})?)"

@@ -6,7 +6,7 @@ statistical detectors, so the bar's region decides.
 
 from typing import Final, Literal
 
-lazy from bitebyte.files.vocabulary import word_table
+lazy from bitebyte.vocabulary import word_table
 
 CodePage = Literal[
     "windows-1252", "windows-1250", "windows-1251", "windows-1253", "windows-1254",

@@ -22,8 +22,8 @@ from bitebyte.domain.kernel.results import FieldError
 from bitebyte.domain.kernel.units import UNITS
 from bitebyte.domain.kernel.view import View, find, find_or, require
 from bitebyte.domain.menu.product import ProductStatus
-from bitebyte.files.measures.parser import Reading
 from bitebyte.files.menus.counted_amounts import as_eggs_or_fruit
+from bitebyte.measures.parser import Reading
 from bitebyte.service.inventory.ingredient_facts import FOR_CONTENTS, FOR_COSTS, rows_within
 from bitebyte.service.inventory.stock_defaults import own_pack
 from bitebyte.service.inventory.usual_conversions import conversions_of

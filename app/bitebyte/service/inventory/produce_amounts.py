@@ -13,12 +13,12 @@ from bitebyte.classics.product_names import fruit_named, read_product
 from bitebyte.domain.inventory.fruit import FRUIT_OF_KIND, Yield
 from bitebyte.domain.kernel.names import fold
 from bitebyte.domain.kernel.units import Quantity, QuantityError
-from bitebyte.files.measures.parser import NO_SIZES, format_amount_of
-from bitebyte.files.measures.term import MeasureRefused
 from bitebyte.files.menus.counted_amounts import counts_whole
 from bitebyte.files.menus.recipe_lines import read_amount
 from bitebyte.files.menus.shelf import FreshLine
 from bitebyte.files.tables import headers
+from bitebyte.measures.parser import NO_SIZES, format_amount_of
+from bitebyte.measures.term import MeasureRefused
 from bitebyte.service.inventory.ingredient_views import IngredientView, is_measured_in
 from bitebyte.service.inventory.recognised_kinds import AskedKind
 from bitebyte.service.inventory.resolver import Resolver

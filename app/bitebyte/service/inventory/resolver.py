@@ -43,9 +43,9 @@ from bitebyte.domain.inventory.fruit import FRUIT_OF_KIND, Yield
 from bitebyte.domain.inventory.ingredient import Ingredient
 from bitebyte.domain.inventory.kind_links import FAMILIES
 from bitebyte.domain.kernel.units import Quantity
-from bitebyte.files.measures.parser import Reading
 from bitebyte.files.menus.recipe_lines import is_never_stocked
-from bitebyte.files.tables.headers import name_key
+from bitebyte.measures.characters import name_key
+from bitebyte.measures.parser import Reading
 from bitebyte.service.inventory.bottle_kinds import (
     is_bought_whole,
     is_counted_whole,

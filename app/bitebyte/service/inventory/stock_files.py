@@ -18,14 +18,14 @@ from bitebyte.domain.inventory.aliases import (
 from bitebyte.domain.inventory.delivery import Delivery
 from bitebyte.domain.inventory.ingredient import Tracking
 from bitebyte.domain.kernel.results import FieldError
-from bitebyte.files.measures.regional_sizes import uses_imperial
 from bitebyte.files.stock.amounts import StockItem
 from bitebyte.files.stock.plausibility import Doubt, StockBaseline
 from bitebyte.files.stock.stock_table import StockFile, StockFileKind, StockLine, read_stock_file
 from bitebyte.files.tables.column_mapping import MappingOverrides
-from bitebyte.files.tables.headers import name_key
 from bitebyte.files.tables.sheets import SheetError
 from bitebyte.files.text.code_pages import CodePage, usual_code_page
+from bitebyte.measures.characters import name_key
+from bitebyte.measures.regional_sizes import uses_imperial
 from bitebyte.service.bars.bars import Bars
 from bitebyte.service.file_io.file_thread import FileThread
 from bitebyte.service.file_io.unmapped_table import file_refusal

@@ -30,7 +30,7 @@ from bitebyte.domain.kernel.units import (
     format_amount,
 )
 from bitebyte.domain.kernel.view import find_or
-from bitebyte.files.measures.known_measures import WHOLE
+from bitebyte.measures.known_measures import WHOLE
 from bitebyte.read_models.stock_levels import Use, uses_of
 from bitebyte.service.bars.bars import Bars
 from bitebyte.service.inventory.affected_orders import orders_holding

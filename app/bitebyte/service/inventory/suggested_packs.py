@@ -10,7 +10,7 @@ from bitebyte.classics.product_names import fruit_named, read_product
 from bitebyte.classics.vocabulary import name_words
 from bitebyte.domain.inventory.fruit import FRUIT_OF_KIND
 from bitebyte.domain.kernel.units import UNITS
-from bitebyte.files.measures.known_measures import WHOLE
+from bitebyte.measures.known_measures import WHOLE
 from bitebyte.service.inventory.ingredient_views import IngredientView
 from bitebyte.service.inventory.stock_defaults import pack_of
 

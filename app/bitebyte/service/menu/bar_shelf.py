@@ -15,9 +15,9 @@ from bitebyte.domain.kernel.limits import NAME_LENGTH_MAX
 from bitebyte.domain.kernel.names import fold
 from bitebyte.domain.kernel.units import Quantity
 from bitebyte.domain.menu.product import ALTERNATIVES_MAX, Wording
-from bitebyte.files.measures.regional_sizes import regional_sizes
 from bitebyte.files.menus.shelf import FreshLine, Match, Shelf, Stock, WordedName
 from bitebyte.files.text.printable import printable
+from bitebyte.measures.regional_sizes import regional_sizes
 from bitebyte.service.inventory.produce_amounts import restate_produce
 from bitebyte.service.inventory.recognised_kinds import AskedKind
 from bitebyte.service.inventory.resolver import Resolver

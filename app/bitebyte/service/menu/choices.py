@@ -36,9 +36,9 @@ from bitebyte.domain.menu.variants import (
     select,
     size_in,
 )
-from bitebyte.files.measures.regional_sizes import regional_sizes
 from bitebyte.files.menus.choices_text import read_choices
 from bitebyte.files.menus.json_fields import DetailsError
+from bitebyte.measures.regional_sizes import regional_sizes
 from bitebyte.read_models.drink_labels import (
     UNDECLARED,
     Label,

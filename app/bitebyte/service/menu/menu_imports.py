@@ -32,7 +32,6 @@ from bitebyte.domain.menu.menu_import import (
 from bitebyte.domain.menu.product import ProductStatus
 from bitebyte.domain.menu.translations import MenuTranslations
 from bitebyte.domain.menu.unfinished_links import LinkUnfinishedLines
-from bitebyte.files.measures.parser import NO_SIZES
 from bitebyte.files.menus.book_fields import NO_BOOK
 from bitebyte.files.menus.catalogue import ExportScope, Omission, exported_sections, omissions
 from bitebyte.files.menus.format_detection import choose_parser
@@ -46,6 +45,7 @@ from bitebyte.files.menus.soft_drinks import as_alcohol_free, maybe_alcohol_free
 from bitebyte.files.menus.table_menu import to_csv, to_rows
 from bitebyte.files.menus.text_menu import parse_text
 from bitebyte.files.text.code_pages import usual_code_page
+from bitebyte.measures.parser import NO_SIZES
 from bitebyte.service.bars.bars import Bars
 from bitebyte.service.file_io.file_thread import FileThread
 from bitebyte.service.file_io.unmapped_table import Unmapped

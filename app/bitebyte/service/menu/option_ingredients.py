@@ -11,7 +11,7 @@ from bitebyte.domain.menu.choices import Groups, with_ingredients
 from bitebyte.domain.menu.product import Product
 from bitebyte.domain.menu.product_commands import UpdateProduct
 from bitebyte.domain.menu.product_with_ingredients import SaveProduct
-from bitebyte.files.measures.draft_line import DraftLine
+from bitebyte.measures.draft_line import DraftLine
 from bitebyte.service.kernel.backend import Backend
 from bitebyte.service.menu.recipes import Recipes, recognise_new
 

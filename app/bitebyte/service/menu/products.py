@@ -36,7 +36,7 @@ from bitebyte.domain.menu.product_details import (
     change_details,
 )
 from bitebyte.domain.menu.product_with_ingredients import RecipeIngredient, SaveProduct
-from bitebyte.files.measures.draft_line import DraftLine
+from bitebyte.measures.draft_line import DraftLine
 from bitebyte.node.types import NotYetSupported
 from bitebyte.read_models.drink_labels import with_default_options
 from bitebyte.read_models.servings import Servings, orderable_servings

@@ -23,10 +23,10 @@ from bitebyte.domain.menu.product import RecipeLine
 from bitebyte.domain.menu.product_commands import RecipeLineInput
 from bitebyte.domain.menu.product_details import stocks_of, with_ingredient_ids
 from bitebyte.domain.menu.product_with_ingredients import RecipeIngredient
-from bitebyte.files.measures.draft_line import DraftLine
-from bitebyte.files.measures.parser import Reading
 from bitebyte.files.menus.counted_amounts import is_whole_fruit
 from bitebyte.files.menus.resolve import ResolvedLine, resolve, settle_new
+from bitebyte.measures.draft_line import DraftLine
+from bitebyte.measures.parser import Reading
 from bitebyte.service.inventory.ingredient_views import (
     IngredientView,
     counted_from,

@@ -20,12 +20,12 @@ from bitebyte.domain.menu.product_commands import RecipeLineInput
 from bitebyte.domain.menu.product_details import DetailsChange
 from bitebyte.domain.menu.product_with_ingredients import RecipeIngredient
 from bitebyte.domain.menu.unfinished_links import LinkUnfinishedLines
-from bitebyte.files.measures.draft_line import DraftLine
-from bitebyte.files.measures.parser import NO_SIZES
-from bitebyte.files.measures.regional_sizes import regional_sizes
 from bitebyte.files.menus.pasted_recipes import PastedText, read_pasted
 from bitebyte.files.menus.recipe_text import NO_ROLES
 from bitebyte.files.menus.text_words import Role
+from bitebyte.measures.draft_line import DraftLine
+from bitebyte.measures.parser import NO_SIZES
+from bitebyte.measures.regional_sizes import regional_sizes
 from bitebyte.read_models.servings import sum_minor
 from bitebyte.service.bars.bars import Bars
 from bitebyte.service.file_io.file_thread import FileThread

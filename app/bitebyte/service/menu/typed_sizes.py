@@ -24,9 +24,9 @@ from bitebyte.domain.menu.sizes import (
     size_group,
 )
 from bitebyte.domain.menu.variants import Recipe, measured_line, recipe_with
-from bitebyte.files.measures.regional_sizes import regional_sizes
 from bitebyte.files.menus.choices_text import read_measured, read_size_amount
 from bitebyte.files.menus.json_fields import DetailsError
+from bitebyte.measures.regional_sizes import regional_sizes
 from bitebyte.read_models.servings import sum_minor
 from bitebyte.service.inventory.typed_prices import read_price
 from bitebyte.service.kernel.errors import Denied

@@ -9,9 +9,9 @@ from bitebyte.classics.typed_name import typed_name
 from bitebyte.domain.kernel.names import fold
 from bitebyte.domain.menu.menu_import import ImportProduct
 from bitebyte.domain.menu.product_details import LineStock, UnfinishedLine
-from bitebyte.files.measures.ingredient_text import split_ingredient
 from bitebyte.files.menus.recipe_lines import is_never_stocked
 from bitebyte.files.menus.shelf import Shelf
+from bitebyte.measures.ingredient_text import split_ingredient
 
 Lines = tuple[UnfinishedLine, ...]
 

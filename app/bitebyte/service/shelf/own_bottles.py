@@ -31,7 +31,6 @@ from bitebyte.domain.kernel.names import fold
 from bitebyte.domain.kernel.results import FieldError
 from bitebyte.domain.menu.menu_import import ImportRowError
 from bitebyte.files.entry_ledger import EntryReport
-from bitebyte.files.measures.regional_sizes import uses_imperial
 from bitebyte.files.stock.bottle_list import (
     BottleList,
     ListedBottle,
@@ -45,6 +44,7 @@ from bitebyte.files.tables.column_mapping import MappingOverrides, TableMapping
 from bitebyte.files.tables.sheets import SheetError
 from bitebyte.files.text.code_pages import usual_code_page
 from bitebyte.files.text.printable import printable
+from bitebyte.measures.regional_sizes import uses_imperial
 from bitebyte.service.bars.bars import Bars
 from bitebyte.service.file_io.file_thread import FileThread
 from bitebyte.service.file_io.unmapped_table import Unmapped, file_refusal

@@ -30,8 +30,8 @@ from bitebyte.domain.kernel.optional_fields import Since
 from bitebyte.domain.kernel.results import FieldError
 from bitebyte.domain.kernel.units import MILLIONTHS, UNITS, format_amount
 from bitebyte.domain.shelf.shelf_additions import LineDisplay, NewItem, ShelfLine
-from bitebyte.files.measures.known_measures import WHOLE
 from bitebyte.files.stock.bottle_list import ListUnit
+from bitebyte.measures.known_measures import WHOLE
 from bitebyte.service.inventory.bottle_kinds import (
     is_bought_whole,
     is_counted_whole,

@@ -17,11 +17,11 @@ from bitebyte.api.schemas.fields import Id
 from bitebyte.api.schemas.menu.imports import ImportAnswer, shown_import
 from bitebyte.domain.kernel.limits import NAME_LENGTH_MAX
 from bitebyte.domain.kernel.names import fold
-from bitebyte.files.measures.parser import parse_stated_sizes
 from bitebyte.files.menus.catalogue import IN_NO_MENU_FILE, ExportScope
 from bitebyte.files.menus.recipe_lines import ReadOptions
 from bitebyte.files.tables.csv_writer import with_bom
 from bitebyte.files.text.code_pages import CodePage
+from bitebyte.measures.parser import parse_stated_sizes
 from bitebyte.service.kernel.reads import At
 from bitebyte.service.menu.menu_imports import FileFormat, parse_upload
 from bitebyte.service.shelf.shelf_move import move_shelf

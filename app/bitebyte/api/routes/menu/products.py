@@ -42,7 +42,7 @@ from bitebyte.domain.kernel.results import FieldError
 from bitebyte.domain.kernel.units import UNITS
 from bitebyte.domain.menu.product import Product, RecipeLine
 from bitebyte.domain.menu.sizes import size_group
-from bitebyte.files.measures.draft_line import DraftLine
+from bitebyte.measures.draft_line import DraftLine
 from bitebyte.read_models.alcohol_free_sections import MovedDrink
 from bitebyte.service.kernel.errors import Denied
 from bitebyte.service.kernel.reads import At

@@ -17,12 +17,12 @@ from bitebyte.api.schemas.prices import Price
 from bitebyte.api.schemas.quantities import QuantityAnswer
 from bitebyte.domain.kernel.results import FieldError
 from bitebyte.domain.kernel.units import Quantity
-from bitebyte.files.measures.draft_line import DraftLine
-from bitebyte.files.measures.parser import parse_stated_sizes, suggested_size
-from bitebyte.files.measures.term import MeasureRefused
 from bitebyte.files.menus.pasted_recipes import PASTED_LENGTH_MAX, PastedRecipe, PastedText
 from bitebyte.files.menus.recipe_yield import SERVINGS_MAX
 from bitebyte.files.menus.text_words import Role
+from bitebyte.measures.draft_line import DraftLine
+from bitebyte.measures.parser import parse_stated_sizes, suggested_size
+from bitebyte.measures.term import MeasureRefused
 from bitebyte.read_models.servings import sum_minor
 from bitebyte.service.kernel.errors import Denied
 from bitebyte.service.kernel.reads import At

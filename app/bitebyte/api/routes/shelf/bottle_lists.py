@@ -13,8 +13,8 @@ from bitebyte.api.schemas.file_entries import FileEntriesAnswer, entries_answer
 from bitebyte.api.schemas.file_errors import ImportErrorAnswer, error_answers
 from bitebyte.api.schemas.inventory.plausibility import ConfirmedRows, DoubtAnswer, doubt_answer
 from bitebyte.domain.kernel.units import UNITS
-from bitebyte.files.measures.parser import format_amount_of
 from bitebyte.files.stock.bottle_list import ListUnit
+from bitebyte.measures.parser import format_amount_of
 from bitebyte.service.kernel.reads import At
 from bitebyte.service.shelf.own_bottles import Listed, ListPreview
 

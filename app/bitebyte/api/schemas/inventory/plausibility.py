@@ -6,10 +6,10 @@ from fastapi import Query
 
 from bitebyte.api.schemas.quantities import QuantityAnswer, quantity_answer
 from bitebyte.domain.inventory.stocktake import STOCKTAKE_LINES_MAX
-from bitebyte.files.measures.parser import format_amount_of
 from bitebyte.files.stock.amounts import QuantityBreakdown
 from bitebyte.files.stock.plausibility import Doubt, DoubtKind
 from bitebyte.files.stock.stock_table import StockLine, readable_unit
+from bitebyte.measures.parser import format_amount_of
 
 ConfirmedRows = Annotated[
     list[int],

@@ -13,10 +13,10 @@ from bitebyte.api.schemas.quantities import QuantityAnswer, time_answer
 from bitebyte.domain.kernel.names import fold
 from bitebyte.domain.kernel.units import Quantity
 from bitebyte.domain.menu.menu_import import ImportRowError, MenuImport
-from bitebyte.files.measures.parser import describe_quantity, suggested_size
 from bitebyte.files.menus.import_preview import ProductChange
 from bitebyte.files.menus.parsed_menu import ParsedMenu
 from bitebyte.files.menus.recipe_lines import LineReading
+from bitebyte.measures.parser import describe_quantity, suggested_size
 from bitebyte.service.kernel.offload import computed
 from bitebyte.service.kernel.reads import At
 from bitebyte.service.menu.menu_imports import ImportOutcome, Upload

@@ -6,9 +6,9 @@ from collections.abc import Iterator
 from itertools import zip_longest
 from typing import Final, NamedTuple
 
-from bitebyte.files.measures.known_measures import MEASURES, Measure
-from bitebyte.files.measures.numbers import ARTICLES, NUMBER_WORDS
-from bitebyte.files.measures.words import APPROXIMATE, DESCRIPTIONS
+from bitebyte.measures.known_measures import MEASURES, Measure
+from bitebyte.measures.numbers import ARTICLES, NUMBER_WORDS
+from bitebyte.measures.words import APPROXIMATE, DESCRIPTIONS
 
 _CONTEXT_LENGTH_MAX: Final = 80
 _POURS: Final = frozenset(

@@ -11,7 +11,7 @@ from typing import Final
 import msgspec
 
 from bitebyte.domain.kernel.names import fold
-from bitebyte.files.measures.chinese import spell_chinese
+from bitebyte.measures.chinese import spell_chinese
 
 LENGTH_MAX: Final = 200
 """The maximum characters in an amount. The longest in real collections have about eighty."""

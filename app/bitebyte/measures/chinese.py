@@ -7,8 +7,8 @@ Chinese has no spaces, uses its own numerals and puts "half" after the measure:
 import re
 from typing import Final
 
-from bitebyte.files.measures.known_measures import MEASURES
-from bitebyte.files.vocabulary import word_file, word_table
+from bitebyte.measures.known_measures import MEASURES
+from bitebyte.vocabulary import word_file, word_table
 
 JUICE: Final = "汁"
 _FRUITS: Final = ("青柠", "柠檬", "橙子", "橙")

@@ -11,18 +11,18 @@ from typing import Final
 
 from bitebyte.domain.kernel.names import fold
 from bitebyte.domain.kernel.units import UNITS
-from bitebyte.files.measures.cell_lists import cell_items
-from bitebyte.files.measures.chinese import split_chinese
-from bitebyte.files.measures.draft_line import DraftLine
-from bitebyte.files.measures.known_measures import (
+from bitebyte.measures.cell_lists import cell_items
+from bitebyte.measures.chinese import split_chinese
+from bitebyte.measures.draft_line import DraftLine
+from bitebyte.measures.known_measures import (
     MEASURES,
     OWN_UNITS,
     UNSIZED_NAMES,
     WORDS_MAX,
     Measure,
 )
-from bitebyte.files.measures.numbers import ARTICLES, NUMBER_WORDS, RANGES
-from bitebyte.files.measures.words import (
+from bitebyte.measures.numbers import ARTICLES, NUMBER_WORDS, RANGES
+from bitebyte.measures.words import (
     AFTER_A_NAME,
     APPROXIMATE,
     DESCRIPTIONS,

@@ -3,8 +3,8 @@ most common Spanish, French and Chinese ones."""
 
 from typing import Final
 
-from bitebyte.files.measures.tokens import words
-from bitebyte.files.vocabulary import word_list
+from bitebyte.measures.tokens import words
+from bitebyte.vocabulary import word_list
 
 APPROXIMATE: Final = words(word_list("grammar", "approximate"))
 SILENT: Final = words(word_list("grammar", "silent"))

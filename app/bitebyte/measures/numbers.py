@@ -9,9 +9,9 @@ from typing import Final
 
 import msgspec
 
-from bitebyte.files.measures.known_measures import MEASURES, Measure
-from bitebyte.files.measures.tokens import Token, words
-from bitebyte.files.vocabulary import word_list, word_table
+from bitebyte.measures.known_measures import MEASURES, Measure
+from bitebyte.measures.tokens import Token, words
+from bitebyte.vocabulary import word_list, word_table
 
 DIGITS_MAX: Final = 13
 DECIMALS_MAX: Final = 6

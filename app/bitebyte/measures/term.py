@@ -6,7 +6,7 @@ from typing import Final
 import msgspec
 
 from bitebyte.domain.kernel.units import BASE_UNIT_NAMES, UNITS
-from bitebyte.files.measures.numbers import spell
+from bitebyte.measures.numbers import spell
 
 _METRIC: Final = frozenset(("ml", "cl", "dl", "l", "g", "kg", "mg"))
 _SAME_WITHIN: Final = Fraction(1, 5)

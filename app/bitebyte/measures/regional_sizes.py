@@ -5,7 +5,7 @@ from fractions import Fraction
 from typing import Final
 
 from bitebyte.domain.kernel.units import Quantity, parse_quantity
-from bitebyte.files.measures.known_measures import MEASURES, Measure
+from bitebyte.measures.known_measures import MEASURES, Measure
 
 _IMPERIAL_ZONES: Final = frozenset(
     {

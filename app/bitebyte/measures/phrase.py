@@ -1,9 +1,9 @@
 """Token access and measure lookup for the grammar."""
 
-from bitebyte.files.measures.known_measures import MEASURES, WORDS_MAX, Measure, Unsized
-from bitebyte.files.measures.numbers import ARTICLES, starts_number
-from bitebyte.files.measures.tokens import Token
-from bitebyte.files.measures.words import SUMS
+from bitebyte.measures.known_measures import MEASURES, WORDS_MAX, Measure, Unsized
+from bitebyte.measures.numbers import ARTICLES, starts_number
+from bitebyte.measures.tokens import Token
+from bitebyte.measures.words import SUMS
 
 
 class Phrase:

@@ -17,7 +17,7 @@ from typing import Final
 import msgspec
 
 from bitebyte.domain.inventory.fruit import YIELDS
-from bitebyte.files.vocabulary import word_file, word_list, word_table
+from bitebyte.vocabulary import word_file, word_list, word_table
 
 
 class Measure(msgspec.Struct, frozen=True, gc=False):

@@ -14,9 +14,9 @@ from fractions import Fraction
 from typing import Final
 
 from bitebyte.domain.kernel.units import UNITS, Quantity
-from bitebyte.files.measures.chinese import is_numeral
-from bitebyte.files.measures.known_measures import MEASURES, Measure, Unsized, juice_ml
-from bitebyte.files.measures.numbers import (
+from bitebyte.measures.chinese import is_numeral
+from bitebyte.measures.known_measures import MEASURES, Measure, Unsized, juice_ml
+from bitebyte.measures.numbers import (
     ARTICLES,
     NUMBER_WORDS,
     RANGES,
@@ -26,11 +26,11 @@ from bitebyte.files.measures.numbers import (
     spell,
     starts_number,
 )
-from bitebyte.files.measures.phrase import Phrase
-from bitebyte.files.measures.regional_sizes import at_bar_size
-from bitebyte.files.measures.term import MeasureRefused, Term, add, agree, upper_end
-from bitebyte.files.measures.tokens import Token, same_thing, words
-from bitebyte.files.measures.words import (
+from bitebyte.measures.phrase import Phrase
+from bitebyte.measures.regional_sizes import at_bar_size
+from bitebyte.measures.term import MeasureRefused, Term, add, agree, upper_end
+from bitebyte.measures.tokens import Token, same_thing, words
+from bitebyte.measures.words import (
     AFTER_A_NAME,
     APPROXIMATE,
     DESCRIPTIONS,

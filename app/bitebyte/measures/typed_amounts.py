@@ -3,8 +3,8 @@
 from typing import Final
 
 from bitebyte.domain.kernel.units import MILLIONTHS, QuantityError, parse_millionths
-from bitebyte.files.measures.numbers import NumberError, read_number
-from bitebyte.files.measures.tokens import tokenize
+from bitebyte.measures.numbers import NumberError, read_number
+from bitebyte.measures.tokens import tokenize
 
 _SHAPES: Final = frozenset({"0", "0/0", "00/0"})
 """A number, a fraction or both, with 0 for each number. Ranges and words would need a guess."""

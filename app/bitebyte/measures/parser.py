@@ -21,10 +21,10 @@ from bitebyte.domain.kernel.units import (
     format_amount,
     parse_quantity,
 )
-from bitebyte.files.measures.grammar import Grammar
-from bitebyte.files.measures.known_measures import UNSIZED_NAMES
-from bitebyte.files.measures.term import MeasureRefused, Term
-from bitebyte.files.measures.tokens import LENGTH_MAX, tokenize, words
+from bitebyte.measures.grammar import Grammar
+from bitebyte.measures.known_measures import UNSIZED_NAMES
+from bitebyte.measures.term import MeasureRefused, Term
+from bitebyte.measures.tokens import LENGTH_MAX, tokenize, words
 
 NO_SIZES: Final[Mapping[str, Quantity]] = {}
 _ANY_SIZES: Final[Mapping[str, Quantity]] = dict.fromkeys(
