@@ -27,6 +27,8 @@ from bitebyte.demo.stock_file import stock_items
 from bitebyte.domain.kernel.units import parse_quantity
 
 DAYS: Final = 14
+SERVICE_MINUTES: Final = 10
+"""How long before the present today's orders begin."""
 FLOAT_MINOR: Final = 15_000
 HAPPY_HOURS: Final = 3
 _WEEKDAYS: Final = ("mon", "tue", "wed", "thu", "fri", "sat", "sun")
@@ -51,9 +53,16 @@ def opening_time_ms(now_ms: int) -> int:
     return _time_ms(_business_day(now_ms) - timedelta(days=DAYS + 1), 12)
 
 
+def earlier_today_ms(now_ms: int, *, minutes: int) -> int:
+    """Returns the time `minutes` ago, or the start of the business day if that is later."""
+    begin_ms = _time_ms(_business_day(now_ms), time.fromisoformat(DAY_BEGINS_AT).hour)
+    return max(now_ms - minutes * 60_000, begin_ms)
+
+
 def load_history(api: PublicApi, clock: HistoryClock, *, now_ms: int) -> None:
-    """Loads the evenings before the business day of `now_ms`, and releases the clock. `api` must
-    be signed in as the owner, and is again afterwards. Raises DemoError or OSError."""
+    """Loads the evenings before the business day of `now_ms`, and leaves the clock shortly before
+    it. `api` must be signed in as the owner, and is again afterwards. Raises DemoError or OSError.
+    """
     tab_settings = {
         "is_on": True,
         "tax_classes": [{"name": "Standard", "taxes": [{"name": "VAT", "rate_ppm": 190_000}]}],
@@ -69,7 +78,7 @@ def load_history(api: PublicApi, clock: HistoryClock, *, now_ms: int) -> None:
             at_ms = _time_ms(day, hour)
             clock.set(at_ms)
             step(f"demo-history-{at_ms}")
-    clock.release()
+    clock.set(earlier_today_ms(now_ms, minutes=SERVICE_MINUTES))
     sign_in(api)
 
 

@@ -231,8 +231,9 @@ class _Demo:
         if not self._cluster.is_bar_loaded:
             say("Loading the bar through the API: menu, stock, two weeks of sales, open orders.")
             load_bar(api)
-            load_history(api, HistoryClock(self._options.data_dir), now_ms=SystemClock().now_ms())
-            load_sample_data(api, now_ms=SystemClock().now_ms())
+            clock = HistoryClock(self._options.data_dir)
+            load_history(api, clock, now_ms=SystemClock().now_ms())
+            load_sample_data(api, clock, now_ms=SystemClock().now_ms())
             self._cluster = mark_bar_loaded(self._options.data_dir)
         return table_path(api)
 

@@ -9,7 +9,8 @@ from zoneinfo import ZoneInfo
 from bitebyte.demo.api_client import PublicApi
 from bitebyte.demo.bar_loader import BAR_PATH, TIMEZONE, by_name, every, send, sign_in
 from bitebyte.demo.errors import DemoError
-from bitebyte.demo.history import open_till, set_happy_hour
+from bitebyte.demo.history import SERVICE_MINUTES, earlier_today_ms, open_till, set_happy_hour
+from bitebyte.demo.history_clock import HistoryClock
 
 TABLES: Final = ("Table 1", "Table 2", "Table 3", "Table 4", "Terrace", "Counter")
 """The first table is left free for the demo's user."""
@@ -27,6 +28,7 @@ class Round(NamedTuple):
     """The payment method. If empty, the tab stays open."""
     tip_minor: int = 0
     note: str = ""
+    minutes_ago: int = SERVICE_MINUTES
 
 
 ROUNDS: Final = (
@@ -41,16 +43,17 @@ ROUNDS: Final = (
     Round("Gil", "Terrace", {"Venetian Spritz": 2, "Negroni": 3}, paid_by="cash", tip_minor=300),
     Round("Hana", "Table 2", {"Whiskey Sour": 2, "Daiquiri": 2}, paid_by="card"),
     Round("Ivo", "Table 3", {"Moscow Mule": 3, "Cinderella": 1}),
-    Round("Jun", "Counter", {"Dry Martini": 1}, "ready"),
-    Round("Kira", "Table 4", {"Pisco Sour": 1, "Mai Tai": 1}, "preparing"),
-    Round("Leo", "Terrace", {"Venetian Spritz": 3}, "accepted"),
-    Round("Mina", "Table 2", {"Mojito": 2}, "accepted", note="Less sugar, please"),
-    Round("Noor", "Table 3", {"Negroni": 1, "Shirley Temple": 1}, "placed"),
+    Round("Jun", "Counter", {"Dry Martini": 1}, "ready", minutes_ago=6),
+    Round("Kira", "Table 4", {"Pisco Sour": 1, "Mai Tai": 1}, "preparing", minutes_ago=4),
+    Round("Leo", "Terrace", {"Venetian Spritz": 3}, "accepted", minutes_ago=3),
+    Round("Mina", "Table 2", {"Mojito": 2}, "accepted", note="Less sugar, please", minutes_ago=2),
+    Round("Noor", "Table 3", {"Negroni": 1, "Shirley Temple": 1}, "placed", minutes_ago=0),
 )
 
 
-def load_sample_data(api: PublicApi, *, now_ms: int) -> None:
-    """Loads the data. `api` must be signed in as the owner. Raises DemoError."""
+def load_sample_data(api: PublicApi, clock: HistoryClock, *, now_ms: int) -> None:
+    """Loads the data after `load_history`, and releases the clock. `api` must be signed in as the
+    owner. Raises DemoError or OSError."""
     open_till(api, "demo-opening-float")
     # The happy hour starts now, because most users would miss one at a fixed time.
     hour = datetime.fromtimestamp(now_ms // 1000, ZoneInfo(TIMEZONE)).hour
@@ -58,9 +61,11 @@ def load_sample_data(api: PublicApi, *, now_ms: int) -> None:
     tables = {name: send(api, "POST", f"{BAR_PATH}/tables", {"name": name}) for name in TABLES}
     drinks = by_name(api, f"{BAR_PATH}/products")
     for round_ in ROUNDS:
+        clock.set(earlier_today_ms(now_ms, minutes=round_.minutes_ago))
         path = f"/orders/{_order(api, round_, tables[round_.table], drinks)['id']}/transitions"
         for to in _STEPS[1 : _STEPS.index(round_.status) + 1]:
             send(api, "POST", path, {"to": to}, unless={"invalid_transition"}, if_match="*")
+    clock.release()
     tabs = {guest: tab for tab in every(api, f"{BAR_PATH}/tabs") for guest in tab["guest_names"]}
     for round_ in ROUNDS:
         if round_.paid_by:

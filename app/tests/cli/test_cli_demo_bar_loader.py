@@ -255,10 +255,11 @@ def test_demo_data_loads_and_interrupted_stocking_resumes_without_duplicates(
 
     now_ms = SystemClock().now_ms()
     load_history(api, clock, now_ms=now_ms)
-    assert clock.now_ms() >= now_ms
     assert_sales_closings_and_receipts_agree(api)
     assert_every_report_has_data(api)
 
-    load_sample_data(api, now_ms=SystemClock().now_ms())
-    assert_sample_orders_are_loaded(api, since_ms=now_ms)
+    since_ms = clock.now_ms()
+    load_sample_data(api, clock, now_ms=SystemClock().now_ms())
+    assert clock.now_ms() >= now_ms
+    assert_sample_orders_are_loaded(api, since_ms=since_ms)
     assert_low_bottles_alert_three_drinks_ahead(api)
