@@ -7,7 +7,7 @@ from bitebyte.classics.library import Kind
 from bitebyte.classics.product_names import ProductName, read_product
 from bitebyte.classics.vocabulary import cached, name_words, vocabulary
 from bitebyte.domain.kernel.names import fold
-from bitebyte.measures.characters import name_key
+from bitebyte.measures.characters import plain_characters
 
 
 @dataclass(frozen=True, slots=True)
@@ -39,3 +39,8 @@ def typed_name(text: str) -> TypedName:
         is_family=name_words(text) in vocabulary().family_names,
         is_alcohol_free=says_alcohol_free(text),
     )
+
+
+def name_key(name: str) -> str:
+    """Normalises a name for comparison: folded, with ASCII digits and quotes."""
+    return fold(plain_characters(name))

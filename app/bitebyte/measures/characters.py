@@ -3,8 +3,6 @@
 import unicodedata
 from typing import Final
 
-from bitebyte.domain.kernel.names import fold
-
 _SPACES: Final = dict.fromkeys(map(ord, "\t\u00a0\u2002\u2003\u2007\u2009\u200a\u202f\u3000"), " ")
 _QUOTES: Final = dict.fromkeys(map(ord, "\u2019\u2018\u02bc\u0060\u00b4\u066c\uff07"), "'")
 _DASHES: Final = dict.fromkeys(map(ord, "\u2010\u2011\u2012\u2013\u2014\u2015\u2212\ufe63"), "-")
@@ -25,8 +23,3 @@ def _plain(character: str) -> str:
         return str(unicodedata.decimal(character))
     is_wide = unicodedata.decomposition(character).startswith(("<wide>", "<narrow>"))
     return unicodedata.normalize("NFKC", character) if is_wide else character
-
-
-def name_key(name: str) -> str:
-    """Normalises a name for comparison: folded, with ASCII digits and quotes."""
-    return fold(plain_characters(name))

@@ -6,12 +6,12 @@ from typing import Final, Self
 
 import msgspec
 
+from bitebyte.classics.typed_name import name_key
 from bitebyte.domain.inventory.ingredient_details import IngredientUnits, UnitConversion
 from bitebyte.domain.kernel.names import fold
 from bitebyte.domain.kernel.units import UNITS, Quantity
 from bitebyte.domain.menu.product import Wording
 from bitebyte.files.menus.counted_amounts import with_cuts, with_yields
-from bitebyte.measures.characters import name_key
 from bitebyte.measures.parser import NO_SIZES
 
 AT_THIS_BAR: Final = "at this bar"

@@ -14,6 +14,7 @@ from typing import Final, Literal
 
 import msgspec
 
+from bitebyte.classics.typed_name import name_key
 from bitebyte.domain.inventory.barcodes import BarcodeError, read_barcode
 from bitebyte.domain.inventory.ingredient_details import spelled_unit
 from bitebyte.domain.inventory.pack_counts import count_precision
@@ -77,7 +78,7 @@ from bitebyte.files.tables.typed_cells import bounded_price
 from bitebyte.files.text.code_pages import CodePage
 from bitebyte.files.text.file_kinds import MENU, recognise
 from bitebyte.files.text.printable import printable
-from bitebyte.measures.characters import name_key, plain_characters
+from bitebyte.measures.characters import plain_characters
 
 StockFileKind = Literal["stocktake", "delivery"]
 

@@ -35,7 +35,7 @@ from bitebyte.classics.packs import BOTTLE, CAN
 from bitebyte.classics.produce import is_fresh
 from bitebyte.classics.product_names import ProductKey, fruit_named, is_bare_brand, is_bottle_of
 from bitebyte.classics.shelf import is_counted, is_in_stock
-from bitebyte.classics.typed_name import TypedName, typed_name
+from bitebyte.classics.typed_name import TypedName, name_key, typed_name
 from bitebyte.domain.bars.bar import Bar
 from bitebyte.domain.inventory.aliases import RECIPE_ALIAS_PREFIX
 from bitebyte.domain.inventory.batch_contents import has_alcohol
@@ -44,7 +44,6 @@ from bitebyte.domain.inventory.ingredient import Ingredient
 from bitebyte.domain.inventory.kind_links import FAMILIES
 from bitebyte.domain.kernel.units import Quantity
 from bitebyte.files.menus.recipe_lines import is_never_stocked
-from bitebyte.measures.characters import name_key
 from bitebyte.measures.parser import Reading
 from bitebyte.service.inventory.bottle_kinds import (
     is_bought_whole,

@@ -7,7 +7,7 @@ from zoneinfo import ZoneInfo
 
 import msgspec
 
-from bitebyte.classics.typed_name import typed_name
+from bitebyte.classics.typed_name import name_key, typed_name
 from bitebyte.domain.billing.settings import TabSettings
 from bitebyte.domain.inventory.aliases import (
     ALIASES_MAX,
@@ -24,7 +24,6 @@ from bitebyte.files.stock.stock_table import StockFile, StockFileKind, StockLine
 from bitebyte.files.tables.column_mapping import MappingOverrides
 from bitebyte.files.tables.sheets import SheetError
 from bitebyte.files.text.code_pages import CodePage, usual_code_page
-from bitebyte.measures.characters import name_key
 from bitebyte.measures.regional_sizes import uses_imperial
 from bitebyte.service.bars.bars import Bars
 from bitebyte.service.file_io.file_thread import FileThread
