@@ -52,9 +52,10 @@ class WatchAccess:
         """Waits for a namespace and the CRD. The Lease and the watches report any other error."""
         while problem := await self._find_problem():
             if problem != self.problem:
-                is_crd = problem == CRD_MISSING
-                event = "operator.waits_for_crd" if is_crd else "operator.waits_for_namespace"
-                log.error(event, reason=problem)
+                if problem == CRD_MISSING:
+                    log.error("operator.waits_for_crd", reason=problem)
+                else:
+                    log.error("operator.waits_for_namespace", reason=problem)
             self.problem = problem
             await asyncio.sleep(RETRY_S)
         self.problem = ""
