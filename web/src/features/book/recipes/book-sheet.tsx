@@ -1,5 +1,5 @@
 import { plural, t } from "@lingui/core/macro";
-import { useMemo, type ComponentType } from "react";
+import { use, useMemo, type ComponentType } from "react";
 import type { ShelfAnswer } from "~/client/types.gen";
 import { ButtonLink } from "~/components/button";
 import { Dialog } from "~/components/dialog";
@@ -15,6 +15,7 @@ import { NoteField, RatingField } from "./book-notes";
 import styles from "./book.module.css";
 import { ClassicRecipe } from "./classic-recipe";
 import { MissingCountsAs } from "~/features/inventory/stock/links/missing-counts-as";
+import { IsCheckingLabels } from "~/features/shelf/bottles/to-check/to-check";
 import { sourceParts } from "./source-links";
 import type { OpenBook } from "./use-book-entries";
 
@@ -41,6 +42,8 @@ export function BookSheet(props: BookSheetProps) {
   const unit = useRecipeUnit({ usualUnit });
   const ownId = contents.drinks.find((drink) => drink.classic === id)?.id ?? id;
   const entry = open.entries.find((found) => found.id === ownId);
+  // A classic that has joined the menu gets a new dialog, which would cover the questions about its labels.
+  if (use(IsCheckingLabels)) return null;
   if (entry?.isOwn) return <OwnRecipe {...props} entry={entry} />;
   const classic = shelf?.classics.find((found) => found.id === id);
   if (classic === undefined) return null;

@@ -62,6 +62,8 @@ function OwnersLine({ bar, isOnlyIfHidden }: ToCheckProps) {
 /** Asks about the labels of drinks that have just gone on sale, and resolves once the host has answered or skipped. */
 export const CheckLabels = createContext(() => Promise.resolve());
 
+export const IsCheckingLabels = createContext(false);
+
 /** Provides `CheckLabels` at home. It is above the button that adds the drinks, which is gone by then. */
 export function LabelChecks({ bar, children }: { bar: string; children: ReactNode }) {
   const [step, setStep] = useState<{ onClose(): void } | null>(null);
@@ -72,7 +74,7 @@ export function LabelChecks({ bar, children }: { bar: string; children: ReactNod
   }, [isHome]);
   return (
     <CheckLabels value={check}>
-      {children}
+      <IsCheckingLabels value={step !== null}>{children}</IsCheckingLabels>
       <Suspense>{step && <LabelStep bar={bar} {...step} />}</Suspense>
     </CheckLabels>
   );
