@@ -107,8 +107,8 @@ def test_a_table_guest_orders_and_the_board_serves(
     Image.new("L", (9_248, 6_936), 128).save(photo)  # The API rejects 64 megapixels.
     board.open(f"/work/{bar.slug}/drinks")
     board.tap("//a[@aria-label='Edit Negroni']")
-    board.see("//main[contains(., 'To see the margin')]")  # It loads last, and moves the button.
-    board.tap(button("Photo"))
+    board.see("//main[contains(., 'To see the margin')]")  # It loads last, and moves the rest.
+    board.tap("//summary[contains(., 'Photo')]")
     board.see("//label[contains(., 'Upload photo')]")
     board.driver.find_element(By.XPATH, "//input[@type='file']").send_keys(str(photo))
     board.see("//img[@alt='Negroni']")

@@ -141,7 +141,7 @@ def test_reports_summarise_sales_and_export_a_csv_that_excel_can_read(
     for topic, finding in (
         ("Sales", "Cost of goods"),
         ("Hours", "Busiest hour:"),
-        ("Stock", "No stocktakes in this period"),
+        ("Stock", "the difference found by stocktakes"),
         ("Drinks", "Best sellers"),
     ):
         page.get_by_role("radio", name=topic).check()
