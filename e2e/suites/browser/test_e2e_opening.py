@@ -439,9 +439,13 @@ def test_a_host_opens_a_bar_and_runs_out_of_gin_while_the_leader_fails(
         expect_gin_drinks(noor, are_available=False)
         check_layout(noor, "opening-6-sold-out")
         expect(strip).to_contain_text("Gin has run out")
+        # A notice about the failed server may appear at any moment, and hide the strip's buttons.
+        strip.get_by_role("link", name="Gin has run out").tap()
+        expect(strip).to_have_count(0)
         correction(host.page, "Gin", "Opened a new bottle").tap()
         expect_gin_drinks(noor, are_available=True)
         assert noor.loads == loads
+        host.page.get_by_role("link", name=re.compile("^Orders")).tap()
         expect(host.page.get_by_test_id("board-order")).to_have_count(4)
 
         host.console_errors.clear()  # The browser logs the retries during the failover.
