@@ -30,7 +30,7 @@ async def test_ambiguous_columns_get_a_mapping_question_whose_answer_imports_the
 ) -> None:
     table = "Name,Size,Price bar,Price terrace,Stock\nPils,0.3,3,3.5,24\nPils,0.5,4.5,5,12\n"
     refused = await owner.post(f"/bars/{bar.slug}/menu-imports", content=table.encode(), status=422)
-    assert "“Price bar” and “Price terrace”" in refused["detail"]
+    assert "“Price bar” or “Price terrace”" in refused["detail"]
     columns, (asked,) = refused["mapping"]["columns"], refused["mapping"]["questions"]
     assert [column["field"] for column in columns] == ["product", "size", None, None, None]
     assert (columns[3]["samples"], asked["options"][1]["column"]) == (["3.5", "5"], ["#4=price"])

@@ -124,7 +124,7 @@ async def test_leader_links_the_unfinished_lines_of_release_9(
     await UnfinishedLinesUpgrade(backend).look()
     assert await on_sale(home) == set(EXEMPT)
     await backend.settle_flushed(ReadIntent())
-    assert await backend.queries.bars_with_unlinked_lines(None, 1) == []
+    assert await backend.queries.bars_with_unlinked_lines(None, 1) == ()
     await home.paste("Smirnoff 700 ml")
     assert await on_sale(home) == {*UNREADABLE, *EXEMPT}
 
