@@ -65,16 +65,16 @@ it("declares a garnish as an ingredient to buy", async () => {
   await waitFor(() => expect(sent).toMatchObject([{ items: [{ ingredient_id: "A" }] }, garnish]));
 });
 
-it.each([
-  ["Skip for now", []],
-  ["Accept all usual answers (1)", [{ items: [{ ingredient_id: "Gin" }] }]],
-])("goes on after %s, and leaves the other labels undeclared", async (button, expected) => {
+it("stays open for the labels without a usual answer, until the host skips them", async () => {
   const items = [bottle("Gin", { is_usual: true }), bottle("Castries", { is_usual: false })];
   const onClose = vi.fn<() => void>();
   const sent = showList({ items, isStep: true, onClose });
-  tap(button);
-  await waitFor(() => expect(onClose).toHaveBeenCalled());
-  expect(sent).toMatchObject(expected);
+  tap("Accept all usual answers (1)");
+  await waitFor(() => expect(sent).toMatchObject([{ items: [{ ingredient_id: "Gin" }] }]));
+  await screen.findByRole("button", { name: /^Accept all/, busy: false });
+  expect(onClose).not.toHaveBeenCalled();
+  tap("Skip for now");
+  expect(onClose).toHaveBeenCalled();
 });
 
 it("keeps an estimate when its allergens are confirmed, until the host enters a figure, even the same", async () => {

@@ -19,7 +19,7 @@ const BottleSheet = lazy(() => import("../bottle-sheet"));
 interface RankedListProps {
   bar: string;
   items: readonly Item[];
-  /** Whether the list is a step of another task, which goes on once the usual answers are accepted. */
+  /** Whether the list is a step of another task, which the host may skip. */
   isStep?: boolean;
   dismiss(keys: readonly string[]): void;
   onClose(): void;
@@ -82,10 +82,7 @@ export default function RankedList({ bar, items, isStep, dismiss, onClose }: Ran
   };
   const usual = items.flatMap(({ bottle }) => (bottle?.is_usual ? usualAnswer(bottle) : []));
   const count = usual.length;
-  const acceptAll = async () => {
-    confirm(t`Labels saved.`, await answers.save(usual));
-    if (isStep) onClose();
-  };
+  const acceptAll = async () => confirm(t`Labels saved.`, await answers.save(usual));
   return (
     <Dialog title={isStep ? t`Check allergens` : t`To check`} onClose={onClose}>
       <div className="stack">
