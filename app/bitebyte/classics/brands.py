@@ -154,6 +154,15 @@ def states_abv(name: str, abv_permille: int | None) -> bool:
     return abv_permille is not None and stated_abv_permille(name) == abv_permille
 
 
+def suggests_another_strength(name: str) -> bool:
+    """Returns whether the usual strength of the name's kind is unlikely to be its own, as for
+    `Wild Turkey 101`. Only the bottle's label can then give one."""
+    label = read_label(without_casks(label_words(name)))
+    likeliest = (one for one in rank_readings(label)[:1] if one.kind.abv_permille)
+    is_stated = stated_abv_permille(name) is not None
+    return not is_stated and any(_suggests_another_strength(one, label) for one in likeliest)
+
+
 def is_usual_abv(name: str, abv_permille: int | None) -> bool:
     """Returns whether this is a strength above 0 that the name gives only through its kind."""
     if not abv_permille or states_abv(name, abv_permille):

@@ -6,7 +6,7 @@ from typing import Final, Literal, NamedTuple
 
 from msgspec.structs import replace
 
-from bitebyte.classics.brands import KindMatch, identify, states_abv
+from bitebyte.classics.brands import KindMatch, identify, states_abv, suggests_another_strength
 from bitebyte.classics.library import Kind, library
 from bitebyte.classics.product_names import default_abv
 from bitebyte.classics.shelf import is_in_stock, matched_name
@@ -76,7 +76,7 @@ def usual_label(view: IngredientView, likely: KindMatch | None = None) -> UsualL
     if found is None and view.is_assumed:
         found = identify(name)  # A recipe may measure it in another unit than its kind's.
     abv, is_estimate = view.abv_permille, bool(declared and declared.abv_is_estimate)
-    if abv is None:
+    if abv is None and not suggests_another_strength(name):
         abv = found.abv_permille if found else default_abv(name)
         is_estimate = bool(abv) and not states_abv(name, abv)
     check = allergen_check(view, abv)

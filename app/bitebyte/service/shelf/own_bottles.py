@@ -16,6 +16,7 @@ from bitebyte.classics.brands import (
     is_plain_name,
     is_usual_abv,
     recognise,
+    suggests_another_strength,
 )
 from bitebyte.classics.library import Group, Kind, library
 from bitebyte.classics.listed_names import kind_despite_remarks, split_bottles
@@ -107,10 +108,9 @@ class Listed(msgspec.Struct, frozen=True):
     @property
     def usual_abv_permille(self) -> int | None:
         """The estimate for an unknown brand of a certain kind. 0 is never guessed."""
-        if self.abv_permille is not None:
+        if self.abv_permille is not None or suggests_another_strength(self.bottle.name):
             return None
-        kind = None if recognise(self.bottle.name).lacks_only_strength else self.kind
-        kind = recognise(self.bottle.name).kind or kind
+        kind = recognise(self.bottle.name).kind or self.kind
         return (kind.abv_permille or None) if kind else None
 
 

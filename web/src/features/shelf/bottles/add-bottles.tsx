@@ -91,7 +91,6 @@ function OneBottle({ name: sought, kind, ...props }: Props & { name: string; kin
       />
       {target && <Hint>{describeMatch(target, props.levels)}</Hint>}
       <BottleFields
-        requiresAbv
         bottle={bottle}
         kinds={props.kinds}
         choices={isKnown ? [] : [["", t`Choose…`], ...choices]}

@@ -85,12 +85,11 @@ interface BottleFieldsProps {
   bottle: NewBottle;
   kinds: readonly Kind[];
   choices: readonly (readonly [string, string])[];
-  requiresAbv?: boolean;
   errorAt(field: string): string | undefined;
   onChange(edits: Partial<NewBottle>): void;
 }
 
-export function BottleFields({ bottle, kinds, choices, requiresAbv, errorAt, onChange }: BottleFieldsProps) {
+export function BottleFields({ bottle, kinds, choices, errorAt, onChange }: BottleFieldsProps) {
   const pack = kinds.find(({ id }) => id === bottle.choice)?.pack;
   const isWanted = bottle.choice !== LEFT_OUT;
   const isPlainFood = isFood(bottle.choice, kinds) && Number(bottle.abv) === 0;
@@ -102,7 +101,6 @@ export function BottleFields({ bottle, kinds, choices, requiresAbv, errorAt, onC
       )}
       {isWanted && !bottle.isKnown && !bottle.ingredientId && !isPlainFood && (
         <AbvField
-          required={requiresAbv}
           value={bottle.isAbvEstimate ? "" : bottle.abv}
           estimatePermille={bottle.isAbvEstimate && permilleOf(bottle.abv)}
           error={errorAt("abv_permille")}

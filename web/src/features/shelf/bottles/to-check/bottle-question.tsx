@@ -34,7 +34,12 @@ function describeBottle(bottle: BottleQuestionAnswer): string {
     .join(" · ");
 }
 
-const nameLacking = (bottle: BottleQuestionAnswer) => (bottle.is_declared ? t`Enter ABV` : t`Enter allergens`);
+/** Returns the button's label if there is no suggestion to confirm. */
+function nameLacking(bottle: BottleQuestionAnswer): string | null {
+  if (bottle.asks_kind && bottle.kind === null) return t`Counts as…`;
+  if (bottle.asks_kind || bottle.is_declared) return bottle.abv_permille === null ? t`Enter ABV` : null;
+  return bottle.typical_allergens === null ? t`Enter allergens` : null;
+}
 
 /** The one question about a bottle or garnish: what it counts as, how strong it is, and what its label lists. */
 export function BottleQuestion({ bar, bottle, hiddenCount, dismiss }: BottleQuestionProps) {
@@ -48,14 +53,14 @@ export function BottleQuestion({ bar, bottle, hiddenCount, dismiss }: BottleQues
       return confirm(t`${bottle.name}: saved.`, undo);
     }, showFailure);
   const toggle = () => setIsOpen(!isOpen);
-  const suggested = bottle.is_declared ? bottle.abv_permille : bottle.typical_allergens;
+  const lacking = nameLacking(bottle);
   const button =
-    (asksKind ? kind : suggested) !== null ? (
+    lacking === null ? (
       <Button disabled={answers.isPending} onClick={() => save({ ...usualAnswer(bottle), ...(asksKind && { kind }) })}>
         {t({ message: "Matches", context: "the label on a bottle" })}
       </Button>
     ) : (
-      <Button onClick={toggle}>{asksKind ? t`Counts as…` : nameLacking(bottle)}</Button>
+      <Button onClick={toggle}>{lacking}</Button>
     );
   const effect = hiddenCount > 0 && plural(hiddenCount, { one: "in # drink", other: "in # drinks" });
   return (

@@ -47,7 +47,7 @@ export function withoutDismissed(items: readonly Item[], dismissed: readonly unk
   });
 }
 
-/** What the host says about a bottle or a garnish. */
+/** The host's answer about a bottle or a garnish. */
 export interface Answer extends Omit<BottleAnswerRequest, "ingredient_id" | "version"> {
   bottle: BottleQuestionAnswer;
 }

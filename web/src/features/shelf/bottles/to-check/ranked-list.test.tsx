@@ -58,6 +58,13 @@ it("confirms a name that the catalogue does not know only singly", async () => {
   await waitFor(() => expect(sent).toMatchObject([{ items: [{ ingredient_id: "A", allergens: [] }] }]));
 });
 
+it("asks for the ABV instead of a confirmation if the name leaves it open", () => {
+  show(bottle("Navy", { asks_kind: true, abv_permille: null }));
+  expect(screen.queryByRole("button", { name: "Matches" })).toBeNull();
+  tap("Enter ABV");
+  expect(screen.getByLabelText<HTMLInputElement>("ABV (%)").placeholder).toBe("");
+});
+
 it("declares a garnish as an ingredient to buy", async () => {
   const sent = show(bottle("Olive", { ingredient_id: null, is_usual: true }), bottle("A", { is_usual: true }));
   tap("Accept all usual answers (2)");
