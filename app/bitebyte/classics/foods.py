@@ -83,7 +83,7 @@ class FoodLists:
             keys = food.keys | self.foods.get(words, food).keys
             self.foods[words] = self.listed.get(words, food)._replace(keys=keys)
         self.possible = dict(self.foods)
-        """The same foods and more, each with all that some brands or recipes of it contain."""
+        """Extends `foods` with the allergens that only some brands or recipes contain."""
         for words, food in (*dict(of_kinds).items(), *_foods(data["possible"].items())):
             self.possible[words] = either(food, self.possible.get(words, food))
         self.first_words = first_words_of(self.possible)

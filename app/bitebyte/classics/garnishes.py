@@ -28,6 +28,7 @@ _NAME_WORDS_MAX: Final = 8
 _SEPARATOR: Final = re.compile(
     r"[,;&+、\uff0c]|/(?![0-9])|(?<!\S)(?:and|or|und|oder|y|et|ou)(?!\S)", re.IGNORECASE
 )
+_BRACKETS: Final = re.compile(r"\([^()]*\)")
 _COUNT: Final = re.compile(r"^[0-9]{1,2} ?[x\u00d7]? +(?=[^\W\d])")
 
 
@@ -114,6 +115,14 @@ def _food(words: Words) -> Words:
     return tuple(word for word in words if word in kept and not word.isdigit())
 
 
+def _parts(text: str) -> list[str]:
+    """Splits a list of garnishes. Brackets that name no food stay whole: `(flamed or dropped)`."""
+    for remark in _BRACKETS.findall(text):
+        if not names_food(joined := _SEPARATOR.sub(" ", remark)):
+            text = text.replace(remark, joined)
+    return [part.strip() for part in _SEPARATOR.split(text) if part.strip()]
+
+
 def _without_serving(name: str) -> str:
     return " ".join(word for word in search_words(name) if _food(name_words(word)))
 
@@ -147,8 +156,7 @@ class GarnishMatcher:
         """Returns the garnishes that a text lists."""
 
     def _read(self, text: str) -> Garnishes:
-        parts = [part.strip() for part in _SEPARATOR.split(text) if part.strip()]
-        listed = tuple(map(self._garnish, parts))
+        listed = tuple(map(self._garnish, _parts(text)))
         if len(listed) < 2:
             return listed
         if name_words(text) in vocabulary().plain_garnishes:  # `N/A`

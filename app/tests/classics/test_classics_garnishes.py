@@ -48,6 +48,7 @@ def label(garnish: str, stock: Declared, poured: str = "Gin") -> tuple[tuple[str
         *("Cucumber slice", "2 lime wedges and a sprig of mint", "Lemon wedge or twist"),
         *("Freshly grated nutmeg", "3 coffee beans", "Ginger", "Pineapple leaves", "Halbe Limette"),
         *("3 granos de café", "Quartier de citron"),
+        "Orange peel (expressed and dropped or perched on rim)",
     ],
 )
 def test_plain_garnish_needs_no_declaration(garnish: str) -> None:

@@ -10,6 +10,7 @@ from bitebyte.files.menus.format_detection import choose_parser
 from bitebyte.files.menus.menu_builder import ParsedMenu
 from bitebyte.files.menus.pasted_recipes import PastedRecipe, read_pasted
 from bitebyte.files.menus.recipe_lines import CurrentMenu, ReadOptions
+from bitebyte.files.menus.recipe_text import read_recipe_text
 from bitebyte.measures.parser import parse_stated_sizes, read_measure
 
 GIN = ["2 oz Gin"]
@@ -315,6 +316,14 @@ def test_front_matter_is_yaml_whose_values_stay_text(title):
     (drink,) = upload(f"--- / {lines} / title: {title} / {method} / ---").products
     assert (drink.name, [line.ingredient for line in drink.lines]) == (title, ["Gin", "Lime juice"])
     assert drink.details.method == "Shake with ice.\nGrate almond on top."
+
+
+def test_front_matter_about_other_recipes_is_no_remark():
+    head = (
+        "--- / title: Harbour / ingredients: [2 oz gin] / related: [mezcal-sour] / note: Has nuts"
+    )
+    (recipe,) = read_recipe_text(f"{head} / ---".replace(" / ", "\n")).recipes
+    assert [remark.text for remark in recipe.remarks] == ["Has nuts"]
 
 
 def test_front_matter_gives_the_lines_and_the_source():

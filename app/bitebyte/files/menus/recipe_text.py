@@ -26,7 +26,8 @@ from bitebyte.files.menus.text_remarks import remarks_by_recipe
 from bitebyte.files.menus.text_roles import with_roles
 from bitebyte.files.menus.text_sections import find_versions, headings_above
 from bitebyte.files.menus.text_starts import find_starts
-from bitebyte.files.menus.text_words import Role, is_sentence
+from bitebyte.files.menus.text_words import ELSEWHERE, Role, is_sentence
+from bitebyte.files.tables.headers import words_of
 
 NO_ROLES: Final[Mapping[int, Role]] = MappingProxyType({})
 
@@ -76,7 +77,8 @@ def read_recipe_text(text: str, roles: Mapping[int, Role] = NO_ROLES) -> RecipeT
             strays += recipe.lines
     # A key alone on its line, such as `alcohol:` above a list of spirits, states nothing.
     keys = {x.key.line for x in front.fields if all(v.line > x.key.line for v in x.values)}
-    details = front.numbers(("tags", "allergens")) | keys
+    others = (x.key.text for x in front.fields if words_of(x.key.text) in ELSEWHERE)
+    details = front.numbers(("tags", "allergens", *others)) | keys
     names = {at: recipe.draft.name for at, recipe in built.items()}
     asides = remarks_by_recipe(lines, written, names, above, skipped=details)
     drafts = {
