@@ -59,7 +59,8 @@ export function ShoppingRoute({ bar }: { bar: string }) {
     );
   if (!isPlanned(plan)) return <ShoppingPage bar={bar} />;
   const card = <MenuCardButton bar={bar} productIds={plan.product_ids} />;
-  return <PartyPage bar={bar} plan={plan} card={card} onShowRestocking={() => show("")} />;
+  const notice = <ToCheck bar={bar} isOnlyIfHidden />;
+  return <PartyPage {...{ bar, plan, card, notice }} onShowRestocking={() => show("")} />;
 }
 
 export function PastStockRoute({ bar }: { bar: string }) {

@@ -22,11 +22,13 @@ interface PartyPageProps {
   plan: PartyPlan;
   /** The button that prints the menu card. */
   card: ReactNode;
+  /** The open questions. They wait for the party to start, so that they move no row between two ticks. */
+  notice: ReactNode;
   onShowRestocking(): void;
 }
 
 /** The shopping page while a party is planned: its size, its shopping list and its menu. */
-export function PartyPage({ bar, plan, card, onShowRestocking }: PartyPageProps) {
+export function PartyPage({ bar, plan, card, notice, onShowRestocking }: PartyPageProps) {
   const isOwner = useIsOwner(bar);
   const change = useChangePartyPlan(bar, showFailure);
   const drinks = { to: "/work/$bar/drinks", params: { bar } } as const;
@@ -80,6 +82,7 @@ export function PartyPage({ bar, plan, card, onShowRestocking }: PartyPageProps)
           )}
           {card}
         </div>
+        {plan.is_menu_on && notice}
       </Section>
       <Section title={t`Guests`}>
         <FieldRow>

@@ -43,7 +43,7 @@ const homeWords = (): KindWords => ({
   byHour: t`Drinks by hour`,
   byDayAndHour: t`Drinks by day and hour`,
   best: t`Most popular`,
-  nameBest: (name, count, all) => t`Guests’ favourite: ${name}, ${count} of ${all}`,
+  nameBest: (name, count, all) => t`Most popular: ${name}, ${count} of ${all}`,
   cost: t`Cost of ingredients`,
   variance: t`Difference`,
   explainVariance: t`“Used” is based on your recipes. “Difference” is how much more or less you found when you counted.`,
