@@ -7,7 +7,7 @@ interface LabelQuestionProps {
   name: string;
   /** Null until the host has answered. */
   value: readonly string[] | null;
-  /** The allergens that such a bottle usually has. They are offered first, but never preselected. */
+  /** The allergens that such a bottle usually has. They are offered first, and ticked along with any other. */
   typical?: readonly string[] | null | undefined;
   onChange(value: readonly string[] | null): void;
 }
@@ -17,7 +17,9 @@ export function LabelQuestion({ name, value, typical, onChange }: LabelQuestionP
   const isFree = value?.length === 0;
   const selected = value ?? [];
   const toggle = (allergen: string) => {
-    const next = selected.includes(allergen) ? selected.filter((other) => other !== allergen) : [...selected, allergen];
+    // A host who has just read "Contains milk" and ticks nuts means both.
+    const ticked = value ?? (typical?.includes(allergen) ? [] : (typical ?? []));
+    const next = ticked.includes(allergen) ? ticked.filter((other) => other !== allergen) : [...ticked, allergen];
     onChange(next.length > 0 ? next : null);
   };
   const chipOf = (allergen: string) => (

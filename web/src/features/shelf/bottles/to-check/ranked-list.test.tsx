@@ -65,6 +65,15 @@ it("asks for the ABV instead of a confirmation if the name leaves it open", () =
   expect(screen.getByLabelText<HTMLInputElement>("ABV (%)").placeholder).toBe("");
 });
 
+it("adds a further allergen to those that the row showed", async () => {
+  const sent = show(bottle("Cream", { typical_allergens: ["milk"] }));
+  tap(/^Cream/);
+  fireEvent.click(screen.getByText("It lists allergens"));
+  fireEvent.click(await screen.findByLabelText(/^(tree )?nuts/i));
+  tap("Save");
+  await waitFor(() => expect(sent).toMatchObject([{ items: [{ allergens: ["milk", "nuts"] }] }]));
+});
+
 it("declares a garnish as an ingredient to buy", async () => {
   const sent = show(bottle("Olive", { ingredient_id: null, is_usual: true }), bottle("A", { is_usual: true }));
   tap("Accept all usual answers (2)");
