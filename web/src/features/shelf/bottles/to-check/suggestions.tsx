@@ -146,7 +146,7 @@ export function Uncounted({ bar, subject }: Props<readonly AskedIngredientAnswer
   return (
     <ListRow
       title={t`Not counted: ${{ names: nameAll(subject) }}`}
-      detail={t`Drinks that use them show as sold out. Are they in stock?`}
+      detail={t`Drinks that use them show as sold out. Are they in stock? Until you count them, nothing is deducted.`}
     >
       <div className="cluster">
         <Button disabled={haveAll.isPending} onClick={() => haveAll.mutate(undefined, { onError: showFailure })}>
