@@ -254,6 +254,11 @@ def test_a_kegs_shortened_size_is_in_gallons_or_of_a_barrel(text: str, delivered
     assert [round(line.quantity.base / 1000) for line in file.lines] == [delivered], file.errors
 
 
+def test_a_container_of_unknown_size_is_asked_for_its_size() -> None:
+    (error,) = read("Item,Qty,Unit⏎Syrup,1,keg", "delivery").errors
+    assert "must say how much a keg holds" in error.message
+
+
 def test_a_firkin_is_the_bars_own_if_it_has_one_and_no_size_within_a_name() -> None:
     firkin = parse_conversion("1", "firkin", "39", "l", base_unit="ul")
     shelf = [StockItem("ale", "Ale", "l", "ul", (firkin,), "firkin")]

@@ -386,6 +386,9 @@ def _unit_contents(
     if kind in _SINGLES:
         if not size and not stored and case and per_case:
             size = _share(item, case, per_case)
+        if not (size or stored) and kind != "piece":
+            fix = "add its size to the row, or enter the ingredient's pack"
+            raise QuantityError("unit", f"must say how much a {kind} holds: {fix}")
         return size, 0
     if kind in _CASES and per_case:
         if not size or (stored and stored.base == size_base):  # The size is that of the whole case.

@@ -218,6 +218,7 @@ def _with_duplicate_note(file: StockFile, recent: list[Delivery], timezone: str)
 
 def _item(view: IngredientView, usual: StockBaseline, aliases: dict[str, str]) -> StockItem:
     ingredient, details = view.ingredient, view.details
+    is_unchecked = view.is_assumed and not ingredient.is_out  # Its first count starts tracking it.
     return StockItem(
         ingredient.id,
         ingredient.name,
@@ -226,7 +227,7 @@ def _item(view: IngredientView, usual: StockBaseline, aliases: dict[str, str]) -
         () if details is None else details.conversions,
         None if details is None else details.pack_unit,
         view.barcodes,
-        is_counted=ingredient.tracking == Tracking.EXACT.value,
+        is_counted=ingredient.tracking == Tracking.EXACT.value or is_unchecked,
         aliases=tuple(name for name, holder_id in aliases.items() if holder_id == ingredient.id),
         usual=usual,
         usual_cuts=cuts_of(ingredient.name).get(ingredient.unit, 0),

@@ -235,6 +235,17 @@ async def test_shelf_list_and_stocktake_agree_on_rooms_and_doubts(owner: Http, b
             assert [doubt["kind"] for doubt in read["doubts"]] == doubts, table
 
 
+async def test_stocktake_file_counts_an_ingredient_that_was_only_typed_into_a_recipe(
+    owner: Http, bar: Bar
+) -> None:
+    path, recipe = f"/bars/{bar.slug}", [{"written": "Aquavit", "amount": "25 ml"}]
+    drink = {"name": "Shot", "section": "Spirits", "price": "3", "recipe": recipe}
+    await owner.post(f"{path}/products", drink)
+    table = b"Item,Count,Unit,Size\nAquavit,3,bottle,70 cl"
+    read = await owner.post(f"{path}/stock-files", content=table, status=200)
+    assert [line["quantity"]["base"] for line in read["lines"]] == [2_100_000], read["errors"]
+
+
 async def test_shelf_list_tracks_an_unusual_count_once_confirmed(owner: Http, bar: Bar) -> None:
     for query, packs, doubts in (("", None, 1), ("?confirm=1", "700", 0)):
         path = f"/bars/{bar.slug}/shelf/lists{query}"
