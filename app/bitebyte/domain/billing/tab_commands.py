@@ -284,6 +284,34 @@ def _move(
 
 def move_amounts(books: TabWriter, tab: Tab, to: Tab, amounts: Mapping[int, Amount]) -> Tab:
     """Moves the amounts and stores `to`. Returns the source tab, which the caller must store."""
+    for order_id in filter(None, dict.fromkeys(tab.line(number).order_id for number in amounts)):
+        link = require(books.changes, OrderTabs, order_id)
+        if to.id not in link.tab_ids:
+            if len(link.tab_ids) >= ORDER_TABS_MAX:
+                raise tab_full()
+            books.changes.put(replace(link, tab_ids=(*link.tab_ids, to.id)))
+    return _transfer(books, tab, to, amounts)
+
+
+def return_shares(books: TabWriter, tab_id: str, first_id: str, most_minor: int) -> None:
+    """Moves up to this much of a part's unpaid shares back to the tab that they were split from."""
+    tab = books.tab(tab_id)
+    shares = {
+        number: due
+        for number, due in tab.dues().items()
+        if due.total_minor > 0 and tab.line(number).is_share
+        if tab.line(number).other_tab_id == first_id
+    }
+    if amounts := tab.share_of(
+        shares, max(0, min(most_minor, total_of(shares), tab.balance_minor))
+    ):
+        books.put_tab(books.with_tax_rounded(_transfer(books, tab, books.tab(first_id), amounts)))
+        if (rounded := books.with_tax_rounded(first := books.tab(first_id))) != first:
+            books.put_tab(rounded)
+
+
+def _transfer(books: TabWriter, tab: Tab, to: Tab, amounts: Mapping[int, Amount]) -> Tab:
+    """Like `move_amounts`, for orders whose `OrderTabs` already list `to`."""
     charged = tab.charged()
     lines = [
         replace(
@@ -295,12 +323,6 @@ def move_amounts(books: TabWriter, tab: Tab, to: Tab, amounts: Mapping[int, Amou
         )
         for number, amount in amounts.items()
     ]
-    for order_id in dict.fromkeys(line.order_id for line in lines if line.order_id):
-        link = require(books.changes, OrderTabs, order_id)
-        if to.id not in link.tab_ids:
-            if len(link.tab_ids) >= ORDER_TABS_MAX:
-                raise tab_full()
-            books.changes.put(replace(link, tab_ids=(*link.tab_ids, to.id)))
     books.put_tab(with_charges(to, lines))
     tab = with_readers(tab, reader_ids(tab))  # `reader_ids` ignores the orders before a move.
     return books.corrected(tab, TabLineKind.MOVED, amounts, "", to.id)

@@ -10,12 +10,13 @@ from msgspec.structs import replace
 
 from bitebyte.domain.billing.amounts import Amount, sum_of, total_of
 from bitebyte.domain.billing.manual_charges import needs_refund
-from bitebyte.domain.billing.tab import OrderTabs, Tab, TabLineKind
-from bitebyte.domain.billing.tab_commands import move_amounts
+from bitebyte.domain.billing.tab import SERVINGS_LEVEL, OrderTabs, Tab, TabLineKind
+from bitebyte.domain.billing.tab_commands import move_amounts, return_shares
 from bitebyte.domain.billing.tab_writer import TabWriter
 from bitebyte.domain.kernel.command import Command
 from bitebyte.domain.kernel.entity import Entity, Key
 from bitebyte.domain.kernel.results import Refusal
+from bitebyte.domain.kernel.roster import has_level
 from bitebyte.domain.kernel.view import find, find_or
 from bitebyte.domain.orders.order import Order, OrderLine
 from bitebyte.domain.orders.tab_charges import charge_order, check_may_credit, put_on_tab
@@ -136,6 +137,23 @@ class ServingCharges:
             check_may_credit(books, self._order)
         for tab_id, of_tab in self._standing(servings).items():
             books.put_tab(books.corrected(books.tab(tab_id), kind, of_tab, reason))
+        for serving in servings if has_level(books.changes, SERVINGS_LEVEL) else ():
+            self._share_void_evenly(serving)
+
+    def _share_void_evenly(self, serving: ChargeRef) -> None:
+        """The first part of an even split also holds what was paid before the split, and so more of
+        each drink. It takes back other shares, so that a void lowers every part by as much."""
+        shares = Counter[str]()
+        for part in self.parts[serving]:
+            shares[part.ref[0]] += part.share_minor
+        parts = [self._books.tab(tab_id) for tab_id, share in shares.items() if share]
+        if not parts or any(tab.split_part_count != len(parts) for tab in parts):
+            return
+        first, *others = sorted(parts, key=lambda tab: tab.split_part_number)
+        for tab in others:
+            # The split itself rounds by one minor unit.
+            if (lacking_minor := shares.total() // len(parts) - shares[tab.id]) > 1:
+                return_shares(self._books, tab.id, first.id, lacking_minor)
 
     def needs_refund(self, servings: Iterable[ChargeRef]) -> bool:
         """Checks whether removing the servings frees more money than was due before the edit."""

@@ -226,6 +226,21 @@ def test_voiding_a_split_drink_leaves_a_refund_due_on_a_part_that_is_paid() -> N
     assert (bar.balances, bar.figures().net_sales_minor) == ([0, 0], 580)
 
 
+@pytest.mark.parametrize(("parts", "part"), [(2, 1), (2, 2), (3, 3)])
+def test_a_void_keeps_a_split_even_after_an_earlier_custom_amount(parts: int, part: int) -> None:
+    bar = RoundScene()
+    bar.ring_up(4)
+    bar.pay(amount_minor=1_000)
+    bar.split(parts)
+    for line, due_minor in ((1, 740), (2, 160)):
+        bar.void(line, tab=part)
+        assert sum(bar.balances) == due_minor
+        assert max(bar.balances) - min(bar.balances) < parts, bar.balances
+    for number in range(1, parts + 1):
+        bar.pay(number)
+    assert (set(bar.balances), bar.figures().net_sales_minor) == ({0}, 2 * 580)
+
+
 def test_voiding_a_whole_part_of_a_split_leaves_the_other_parts_due() -> None:
     bar = RoundScene()
     bar.ring_up(2)
