@@ -3743,7 +3743,7 @@ export type KeptGroupAnswer = {
     /**
      * Measures
      *
-     * What the sizes' amounts measure: `drink` for all lines but garnishes, or one recipe line, named by its amount. If omitted, unchanged sizes pour as before. Others measure the drink, unless no size has its amount and one has a line's.
+     * What the sizes' amounts measure: `drink` for all lines but garnishes, or one recipe line, named by its amount. The second line of an amount is `25 ml #2`. If omitted, unchanged sizes pour as before. New ones measure the drink, unless no size has its amount and one has a line's.
      */
     measures?: string;
     /**
@@ -8880,7 +8880,7 @@ export type ReadSizeAnswer = {
     /**
      * Measures
      *
-     * What the sizes' amounts measure: `drink` for all lines but garnishes, or one recipe line, named by its amount. If omitted, unchanged sizes pour as before. Others measure the drink, unless no size has its amount and one has a line's.
+     * What the sizes' amounts measure: `drink` for all lines but garnishes, or one recipe line, named by its amount. The second line of an amount is `25 ml #2`. If omitted, unchanged sizes pour as before. New ones measure the drink, unless no size has its amount and one has a line's.
      */
     measures?: string;
     /**
@@ -10888,7 +10888,7 @@ export type SizesAnswer = {
     /**
      * Measures
      *
-     * What the sizes' amounts measure: `drink` for all lines but garnishes, or one recipe line, named by its amount. If omitted, unchanged sizes pour as before. Others measure the drink, unless no size has its amount and one has a line's.
+     * What the sizes' amounts measure: `drink` for all lines but garnishes, or one recipe line, named by its amount. The second line of an amount is `25 ml #2`. If omitted, unchanged sizes pour as before. New ones measure the drink, unless no size has its amount and one has a line's.
      */
     measures?: string;
     /**

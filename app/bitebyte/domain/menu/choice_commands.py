@@ -1,7 +1,7 @@
 """Lets an owner set a drink's choices, and declare the contents of its ingredients."""
 
 from collections.abc import Iterable, Iterator
-from typing import Final, get_args
+from typing import Annotated, Final, get_args
 
 import msgspec
 
@@ -16,6 +16,7 @@ from bitebyte.domain.kernel.command import Command
 from bitebyte.domain.kernel.handlers import ReadSet, handles
 from bitebyte.domain.kernel.limits import PRICE_MINOR_MAX, QUANTITY_BASE_MAX
 from bitebyte.domain.kernel.names import NameClaim, fold, holder_ids, name_holder_id
+from bitebyte.domain.kernel.optional_fields import Since
 from bitebyte.domain.kernel.results import Applied, FieldError
 from bitebyte.domain.kernel.roster import has_level
 from bitebyte.domain.kernel.view import View, find, find_or, require
@@ -29,6 +30,7 @@ from bitebyte.domain.menu.choices import (
     ChangeKind,
     ChoiceGroup,
     Groups,
+    Measured,
     NamedContents,
     Option,
     ProductChoices,
@@ -55,6 +57,8 @@ class SetChoices(Command[Product], frozen=True, gc=False, tag="set_choices", kw_
     contents: tuple[NamedContents, ...] = ()
     """Declarations, which apply to all the bar's drinks. Unlisted ingredients keep theirs."""
     expected_version: int | None = None
+    spirit: Annotated[Measured | None, Since(MEASURES_LEVEL)] = None
+    """The line that new sizes most likely measure."""
 
 
 def set_choices(view: View, command: SetChoices) -> Applied[Product]:
@@ -67,7 +71,7 @@ def set_choices(view: View, command: SetChoices) -> Applied[Product]:
     if refusal is not None:
         return refusal
     changes = Changeset(view, command.id)
-    fault = put_choices(changes, before, command.groups) or put_contents(
+    fault = put_choices(changes, before, command.groups, command.spirit) or put_contents(
         changes, before.bar_id, command.contents
     )
     if fault is not None:
@@ -80,7 +84,9 @@ def set_choices(view: View, command: SetChoices) -> Applied[Product]:
     return changes.close(after)
 
 
-def put_choices(changes: Changeset, product: Product, named: Groups) -> FieldError | None:
+def put_choices(
+    changes: Changeset, product: Product, named: Groups, spirit: Measured | None = None
+) -> FieldError | None:
     """Stores the choice groups if they changed, or returns the first validation error."""
     scope = ingredient_scope(product.bar_id)
     ids = {name: name_holder_id(changes, scope, fold(name)) for name in ingredients_in(named)}
@@ -89,7 +95,7 @@ def put_choices(changes: Changeset, product: Product, named: Groups) -> FieldErr
     named = with_stored_sizes(named, before.groups)
     # An import's preview has no command level, and must not show a measured line as changed.
     if has_level(changes, MEASURES_LEVEL) or any(map(measures_of, before.groups)):
-        named = with_completed_sizes(product.recipe, named, before.groups)
+        named = with_completed_sizes(product.recipe, named, before.groups, spirit)
     after = ProductChoices(product.id, product.bar_id, with_ingredients(named, ids.__getitem__))
     if len(kept) == len(ids) and after == before:
         return None

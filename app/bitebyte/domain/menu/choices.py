@@ -57,6 +57,8 @@ class Measured(msgspec.Struct, frozen=True, array_like=True, gc=False):
     amount: Quantity | None
     """None stands for the whole drink."""
     ingredient_id: str = ""
+    rank: int = 0
+    """The number of earlier lines that have the same amount."""
 
 
 WHOLE_DRINK: Final = Measured(None)

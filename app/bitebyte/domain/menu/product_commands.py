@@ -28,7 +28,13 @@ from bitebyte.domain.kernel.preconditions import Unchanged
 from bitebyte.domain.kernel.results import Applied, FieldError
 from bitebyte.domain.kernel.roster import cluster_level, has_level
 from bitebyte.domain.kernel.view import View, find, find_or, require
-from bitebyte.domain.menu.choices import MEASURES_LEVEL, SIZES_LEVEL, Groups, ProductChoices
+from bitebyte.domain.menu.choices import (
+    MEASURES_LEVEL,
+    SIZES_LEVEL,
+    Groups,
+    Measured,
+    ProductChoices,
+)
 from bitebyte.domain.menu.kind_lines import enrol_named, without_bottles
 from bitebyte.domain.menu.menu_import import UNPRICED
 from bitebyte.domain.menu.missing_prices import with_stated_price, without_price
@@ -86,6 +92,8 @@ class CreateProduct(Command[Product], frozen=True, gc=False, tag="create_product
     recipe: tuple[RecipeLineInput, ...]
     details: DetailsChange | None = None
     sizes: Annotated[Sizes | None, Since(SIZES_LEVEL)] = None
+    spirit: Annotated[Measured | None, Since(MEASURES_LEVEL)] = None
+    """The line that new sizes most likely measure."""
 
 
 class UpdateProduct(Command[Product], frozen=True, gc=False, tag="update_product", kw_only=True):
@@ -104,6 +112,8 @@ class UpdateProduct(Command[Product], frozen=True, gc=False, tag="update_product
     details: DetailsChange | None = None
     unchanged: Unchanged = ()
     sizes: Annotated[Sizes | None, Since(SIZES_LEVEL)] = None
+    spirit: Annotated[Measured | None, Since(MEASURES_LEVEL)] = None
+    """The line that new sizes most likely measure."""
 
 
 _OWNER_ONLY_LEVELS: Final = range(11, 16)
@@ -143,7 +153,7 @@ def create_product(view: View, command: CreateProduct) -> Applied[Product]:
         position=bar.menu_position_last,
         description=command.description,
         price_minor=0 if is_unpriced else command.price_minor,
-        recipe=_recipe(command.recipe),
+        recipe=recipe_of(command.recipe),
         recipe_version=1,
         status=ProductStatus.ACTIVE.value,
         created_at_ms=command.at_ms,
@@ -152,7 +162,12 @@ def create_product(view: View, command: CreateProduct) -> Applied[Product]:
     product = without_price(view, product) if is_unpriced else with_stated_price(view, product)
     if command.sizes is not None:
         groups = with_sizes(
-            product, product, (), command.sizes, completes=has_level(view, MEASURES_LEVEL)
+            product,
+            product,
+            (),
+            command.sizes,
+            command.spirit,
+            completes=has_level(view, MEASURES_LEVEL),
         )
         if isinstance(groups, FieldError):
             return _invalid_product(groups.pointer, groups.message)
@@ -207,14 +222,14 @@ def update_product(view: View, command: UpdateProduct) -> Applied[Product]:
         description=command.description,
         price_minor=command.price_minor,
         status=status_after(before, command.status, is_priced=command.price_minor is not None),
-        recipe=None if command.recipe is None else _recipe(command.recipe),
+        recipe=None if command.recipe is None else recipe_of(command.recipe),
         is_eighty_sixed=command.is_eighty_sixed,
         details=command.details,
     )
     after = with_stated_price(view, after) if states_price else after
     if command.sizes is not None or command.recipe is not None:
         choices = find_or(view, ProductChoices(before.id, before.bar_id))
-        groups = _groups_after(view, before, after, choices.groups, command.sizes)
+        groups = _groups_after(view, before, after, choices.groups, command)
         if isinstance(groups, FieldError):
             return _invalid_product(groups.pointer, groups.message)
         has_new_sizes = groups != choices.groups
@@ -246,14 +261,15 @@ def _states_price(command: UpdateProduct, before: Product) -> bool:
 
 
 def _groups_after(
-    view: View, before: Product, after: Product, groups: Groups, sizes: Sizes | None
+    view: View, before: Product, after: Product, groups: Groups, command: UpdateProduct
 ) -> Groups | FieldError:
     completes = has_level(view, MEASURES_LEVEL)
-    if sizes is not None:
-        return with_sizes(before, after, groups, sizes, completes=completes)
+    if command.sizes is not None:
+        return with_sizes(before, after, groups, command.sizes, command.spirit, completes=completes)
     # Sizes that had no recipe poured nothing, so there is no pour to keep.
     poured = () if completes and not before.recipe else groups
-    return recipe_fault(after.recipe, groups) or with_completed_sizes(after.recipe, groups, poured)
+    fault = recipe_fault(after.recipe, groups)
+    return fault or with_completed_sizes(after.recipe, groups, poured, command.spirit)
 
 
 def keep_recipe(changes: Changeset, product: Product, actor_id: str, at_ms: int) -> None:
@@ -423,7 +439,7 @@ def wording_error(wording: Wording) -> str:
     return ""
 
 
-def _recipe(lines: tuple[RecipeLineInput, ...]) -> tuple[RecipeLine, ...]:
+def recipe_of(lines: tuple[RecipeLineInput, ...]) -> tuple[RecipeLine, ...]:
     return tuple(
         RecipeLine(
             line.ingredient_id,

@@ -242,7 +242,13 @@ def _default_of(group: ChoiceGroup) -> Option:
 
 
 def with_sizes(
-    before: Product, after: Product, groups: Groups, sizes: Sizes, *, completes: bool
+    before: Product,
+    after: Product,
+    groups: Groups,
+    sizes: Sizes,
+    spirit: Measured | None = None,
+    *,
+    completes: bool,
 ) -> Groups | FieldError:
     """Returns the groups of a drink that is saved as `after` with these sizes.
 
@@ -269,7 +275,7 @@ def with_sizes(
     if completes:
         said = replace(new, options=tuple(replace(x, measures=sizes.measures) for x in options))
         poured = (old,) if old and before.recipe else ()
-        (new,) = with_completed_sizes(after.recipe, (said,), poured)
+        (new,) = with_completed_sizes(after.recipe, (said,), poured, spirit)
     faults = (*_typed_faults(sizes), *_option_faults(after.recipe, new.options, "/sizes"))
     if faults:
         return faults[0]

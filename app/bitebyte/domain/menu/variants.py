@@ -177,7 +177,8 @@ def measured_line(recipe: Recipe, measures: Measured) -> RecipeLine | None:
         return None
     lines = [(x, base) for x in recipe if (base := serving_base((x,), amount.base_unit))]
     own = (line for line, _ in lines if line.ingredient_id == measures.ingredient_id)
-    return next(own, None) or next((line for line, base in lines if base == amount.base), None)
+    alike = [line for line, base in lines if base == amount.base]
+    return next(own, None) or next(iter(alike[measures.rank :]), None)
 
 
 class _Scales:

@@ -1,5 +1,6 @@
 """Parses and serialises option groups and ingredient contents, for menu files and the API."""
 
+import re
 from collections.abc import Callable, Mapping
 from typing import Annotated, Any
 
@@ -124,17 +125,22 @@ def read_size_amount(
 
 
 def read_measured(field: str, text: str, sizes: Mapping[str, Quantity]) -> Measured | None:
-    """Parses what sizes measure: `drink`, or the amount of a recipe line. Raises DetailsError."""
+    """Parses what sizes measure: `drink`, or the amount of a recipe line, such as `25 ml`. The
+    second line of that amount is `25 ml #2`. Raises DetailsError."""
     if text == "drink":
         return WHOLE_DRINK
-    amount = read_size_amount(field, text, "", sizes)
-    return amount and Measured(amount)
+    numbered = re.fullmatch(r"(.+) #([1-9][0-9]?)", text)
+    amount = read_size_amount(field, numbered[1] if numbered else text, "", sizes)
+    return amount and Measured(amount, rank=int(numbered[2]) - 1 if numbered else 0)
 
 
 def write_measured(measures: Measured | None) -> str:
     if measures is None:
         return ""
-    return f"{measures.amount.amount} {measures.amount.unit}" if measures.amount else "drink"
+    if (amount := measures.amount) is None:
+        return "drink"
+    number = f" #{measures.rank + 1}" if measures.rank else ""
+    return f"{amount.amount} {amount.unit}{number}"
 
 
 def read_contents(ingredient: str, written: Any) -> NamedContents:

@@ -10,11 +10,12 @@ from bitebyte.domain.kernel.limits import DESCRIPTION_LENGTH_MAX, NAME_LENGTH_MA
 from bitebyte.domain.kernel.names import fold
 from bitebyte.domain.menu.menu_import import UNPRICED, ImportProduct, KeptField
 from bitebyte.domain.menu.product_details import DetailsChange
+from bitebyte.domain.menu.sizes import size_group
 from bitebyte.files.menus.catalogue import read_status
 from bitebyte.files.menus.menu_builder import MenuBuilder
 from bitebyte.files.menus.remarks import Remark, line_remark, with_remarks
 from bitebyte.files.menus.resolve import ResolvedLine
-from bitebyte.files.menus.sizes import DraftSizes, SizedDrink
+from bitebyte.files.menus.sizes import DraftSizes, SizedDrink, misplaced_price, with_measured_line
 from bitebyte.files.menus.unfinished_lines import with_names
 from bitebyte.files.text.plain_text import plain_text
 from bitebyte.measures.draft_line import DraftLine
@@ -72,6 +73,7 @@ def take_draft(reader: MenuBuilder, draft: DraftDrink, currency: str) -> None:
         recipe, price_minor = sized.recipe(is_left_out="lines" in kept), sized.default.price_minor
     elif today and "lines" in kept:
         recipe = reader.lines_of(today)
+    _settle_sizes(reader, draft, recipe, price_minor)
     if draft.lacks_recipe and today and today.lines:
         reader.loss("it lists no ingredients, but the drink on the menu has a recipe")
     description = _description(reader, draft, text)
@@ -81,6 +83,21 @@ def take_draft(reader: MenuBuilder, draft: DraftDrink, currency: str) -> None:
         with reader.reporting():
             product = replace(product, status=read_status(draft.status))
         reader.product(replace(product, rating=draft.rating, note=draft.note), recipe, kept)
+
+
+def _settle_sizes(
+    reader: MenuBuilder, draft: DraftDrink, recipe: list[ResolvedLine], price_minor: int | None
+) -> None:
+    """Handles the sizes of a draft that has them as choices, or does not mention them."""
+    today, saved = reader.today(draft.name), reader.options.menu.choices.get(fold(draft.name), ())
+    if draft.choices is not None:
+        if size_group(reader.choices_read()):
+            reader.put_choices(with_measured_line(reader.choices_read(), saved, recipe))
+        return
+    if draft.sizes and any(size.name for size in draft.sizes.on_sale):
+        return
+    if today and price_minor and (fault := misplaced_price(price_minor, today, saved)):
+        reader.fault("price", fault)
 
 
 def _description(reader: MenuBuilder, draft: DraftDrink, text: str) -> str | None:

@@ -10,6 +10,7 @@ from typing import Final, NamedTuple
 import msgspec
 from msgspec.structs import replace
 
+from bitebyte.classics.spirit_line import spirit_line
 from bitebyte.domain.kernel.names import TextError, clean_text, fold
 from bitebyte.domain.kernel.units import Quantity
 from bitebyte.domain.menu.choices import (
@@ -18,13 +19,14 @@ from bitebyte.domain.menu.choices import (
     OPTIONS_MAX,
     ChoiceGroup,
     Groups,
+    Measured,
     Option,
     RecipeChange,
     with_ingredients,
 )
-from bitebyte.domain.menu.menu_import import UNPRICED
+from bitebyte.domain.menu.menu_import import UNPRICED, ImportProduct
 from bitebyte.domain.menu.product import RecipeLine
-from bitebyte.domain.menu.size_measures import complete_sizes
+from bitebyte.domain.menu.size_measures import complete_sizes, with_completed_sizes
 from bitebyte.domain.menu.sizes import amount_fault, as_sizes, size_group
 from bitebyte.domain.menu.variants import Recipe, serving_base
 from bitebyte.files.menus.menu_builder import MenuBuilder
@@ -267,12 +269,37 @@ def _with_new_amounts(
     amounts = (option.amount for option in named if option.amount)
     parts = (recipe, *((line,) for line in recipe))
     fits = any(x.base == serving_base(part, x.base_unit) for x in amounts for part in parts)
-    completed = complete_sizes(recipe, replace(group, options=named if fits else options))
+    group_to_complete = replace(group, options=named if fits else options)
+    completed = complete_sizes(recipe, group_to_complete, spirit=_spirit_in(recipe))
     merged = (
         old if _key(old.name) in known or old.changes or not new.amount else new
         for old, new in zip(group.options, completed.options, strict=False)
     )
     return replace(group, options=tuple(merged))
+
+
+def _spirit_in(recipe: Recipe) -> Measured | None:
+    """In a file's recipe, each line's `ingredient_id` is still a name."""
+    return spirit_line(recipe, [line.ingredient_id for line in recipe])
+
+
+def with_measured_line(groups: Groups, saved: Groups, lines: list[ResolvedLine]) -> Groups:
+    """Completes the sizes of a file that has them as choices, while the lines' names are known."""
+    recipe = _recipe_of(lines)
+    return with_completed_sizes(recipe, groups, saved, _spirit_in(recipe))
+
+
+def misplaced_price(price_minor: int, today: ImportProduct, groups: Groups) -> str:
+    """Returns an error if a drink's only price is nearer to another size's than to the default's,
+    which it would replace: a list of pints must not set the price of a Half."""
+    if (group := size_group(groups)) is None or UNPRICED in {price_minor, today.price_minor}:
+        return ""
+    change = price_minor - today.price_minor
+    nearest = min(group.options, key=lambda x: (abs(change - x.price_minor), not x.is_default))
+    default = next((option for option in group.options if option.is_default), nearest)
+    if not change or nearest.price_minor == default.price_minor:
+        return ""
+    return f"may be for the size {nearest.name} or {default.name}: name the size that it is for"
 
 
 def _amount_in(name: str, measures: Mapping[str, Quantity], *, has_pint: bool) -> Quantity | None:

@@ -25,6 +25,7 @@ from bitebyte.domain.menu.kind_lines import as_poured, with_bottles
 from bitebyte.domain.menu.prices import Price, price_by
 from bitebyte.domain.menu.product import Product
 from bitebyte.domain.menu.product_details import is_served_at
+from bitebyte.domain.menu.sizes import size_group
 from bitebyte.domain.menu.variants import (
     Place,
     Selection,
@@ -190,11 +191,13 @@ class Choices:
             raise Denied(
                 "invalid_choices", "These choices are not valid.", errors=(fault,)
             ) from None
+        has_sizes = size_group(groups) or size_group(sold.groups)
         command = SetChoices(
             product_id=product_id,
             groups=groups,
             contents=contents,
             expected_version=expected_version,
+            spirit=await self._products.spirit_of(sold.product) if has_sizes else None,
         )
         if creates_ingredients:
             command = await with_new_ingredients(

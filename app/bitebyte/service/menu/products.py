@@ -10,6 +10,7 @@ from typing import Annotated
 import msgspec
 from msgspec.structs import replace
 
+from bitebyte.classics.spirit_line import spirit_line
 from bitebyte.domain.accounts.account import Account
 from bitebyte.domain.bars.bar import Bar
 from bitebyte.domain.inventory.ingredient import Ingredient
@@ -19,7 +20,14 @@ from bitebyte.domain.kernel.preconditions import field_read
 from bitebyte.domain.kernel.results import FieldError
 from bitebyte.domain.menu.arrangement import ArrangeMenu, LayOutMenu
 from bitebyte.domain.menu.bulk_commands import UpdateProducts
-from bitebyte.domain.menu.choices import SIZES_LEVEL, Groups, ProductChoices, ingredients_of
+from bitebyte.domain.menu.choices import (
+    MEASURES_LEVEL,
+    SIZES_LEVEL,
+    Groups,
+    Measured,
+    ProductChoices,
+    ingredients_of,
+)
 from bitebyte.domain.menu.kind_lines import as_poured, with_bottles
 from bitebyte.domain.menu.menu_import import UNPRICED
 from bitebyte.domain.menu.product import (
@@ -28,7 +36,7 @@ from bitebyte.domain.menu.product import (
     descriptions_of,
     written_texts,
 )
-from bitebyte.domain.menu.product_commands import CreateProduct, UpdateProduct
+from bitebyte.domain.menu.product_commands import CreateProduct, UpdateProduct, recipe_of
 from bitebyte.domain.menu.product_details import (
     DESCRIPTIONS_LEVEL,
     NO_PRICE_LEVEL,
@@ -36,11 +44,13 @@ from bitebyte.domain.menu.product_details import (
     change_details,
 )
 from bitebyte.domain.menu.product_with_ingredients import RecipeIngredient, SaveProduct
+from bitebyte.domain.menu.sizes import size_group
 from bitebyte.measures.draft_line import DraftLine
 from bitebyte.node.types import NotYetSupported
 from bitebyte.read_models.drink_labels import with_default_options
 from bitebyte.read_models.servings import Servings, orderable_servings
 from bitebyte.service.bars.bars import Bars
+from bitebyte.service.inventory.ingredient_views import kept_ingredients
 from bitebyte.service.inventory.typed_prices import read_price
 from bitebyte.service.kernel.backend import Backend, Done
 from bitebyte.service.kernel.bar_state import BarState
@@ -58,7 +68,7 @@ from bitebyte.service.kernel.renames import watch_menu, with_section_renames
 from bitebyte.service.kernel.staff_idempotency import StaffRequest, already_done, staff_request
 from bitebyte.service.menu.arrangement import SectionOrder, plan_menu
 from bitebyte.service.menu.prices import is_party
-from bitebyte.service.menu.recipes import Recipes, recognise_new
+from bitebyte.service.menu.recipes import ReadRecipe, Recipes, recognise_new
 from bitebyte.service.menu.typed_sizes import TypedSizes, default_price, read_sizes
 
 
@@ -159,6 +169,7 @@ class Products:
                 recipe=read.lines_to_save(),
                 details=read.details,
                 sizes=parsed_sizes,
+                spirit=await self.spirit_of(read) if sizes else None,
             ),
             bar.value.id,
             read.new_ingredients,
@@ -183,7 +194,9 @@ class Products:
         if update.sizes is not None:
             bar = await self._bars.find_as_staff(caller, bar_id, intent)
             sizes = read_sizes(update.sizes, bar.value)
-        price = update.price
+        price, spirit = update.price, None
+        if sizes or (update.recipe and size_group(before.groups)):
+            spirit = await self.spirit_of(before.product if update.recipe is None else read)
         updated = await self._save(
             caller,
             UpdateProduct(
@@ -198,12 +211,24 @@ class Products:
                 is_eighty_sixed=update.is_eighty_sixed,
                 details=read.details,
                 sizes=sizes,
+                spirit=spirit,
             ),
             bar_id,
             read.new_ingredients,
             request,
         )
         return await self._saved(updated, before.currency)
+
+    async def spirit_of(self, drink: Product | ReadRecipe) -> Measured | None:
+        """Returns the line that a command names as the drink's spirit, once commands can."""
+        if self._backend.node.cluster.cluster_version < MEASURES_LEVEL:
+            return None
+        if isinstance(drink, ReadRecipe):
+            names = [read.name for read in drink.lines if read.line]
+            return spirit_line(recipe_of(drink.lines_to_save()), names)
+        views = await kept_ingredients(self._backend, {x.ingredient_id for x in drink.recipe})
+        names = [views[line.ingredient_id].ingredient.name for line in drink.recipe]
+        return spirit_line(drink.recipe, names)
 
     def _check_answers(self, product: Product, change: DetailsChange | None) -> None:
         """Below its level, the domain would drop an answer about a name or description."""

@@ -6,6 +6,7 @@ from typing import Annotated, Final
 
 import msgspec
 
+from bitebyte.classics.spirit_line import spirit_line
 from bitebyte.domain.bars.bar import Bar
 from bitebyte.domain.kernel.names import fold
 from bitebyte.domain.kernel.optional_fields import Since
@@ -13,7 +14,8 @@ from bitebyte.domain.kernel.results import FieldError
 from bitebyte.domain.kernel.units import Quantity
 from bitebyte.domain.menu.choices import MEASURES_LEVEL, ChoiceGroup, Groups, Measured, Option
 from bitebyte.domain.menu.product import Product, RecipeLine
-from bitebyte.domain.menu.size_measures import line_amount, with_completed_sizes
+from bitebyte.domain.menu.product_commands import recipe_of
+from bitebyte.domain.menu.size_measures import measure_of, with_completed_sizes
 from bitebyte.domain.menu.sizes import (
     Size,
     Sizes,
@@ -23,7 +25,7 @@ from bitebyte.domain.menu.sizes import (
     only_changes_amount,
     size_group,
 )
-from bitebyte.domain.menu.variants import Recipe, measured_line, recipe_with
+from bitebyte.domain.menu.variants import Recipe, recipe_with, serving_base
 from bitebyte.files.menus.choices_text import read_measured, read_size_amount
 from bitebyte.files.menus.json_fields import DetailsError
 from bitebyte.measures.regional_sizes import regional_sizes
@@ -113,24 +115,15 @@ def preview_sizes(
 ) -> Iterator[SizeReading]:
     """Yields what each size would pour and cost with these lines. `groups` are the saved ones."""
     read = [(one, one.line) for one in lines if one.line is not None]
-    recipe: Recipe = tuple(
-        RecipeLine(
-            line.ingredient_id,
-            line.amount,
-            line.unit,
-            line.quantity_base,
-            base_unit=line.base_unit,
-            is_garnish=line.is_garnish,
-        )
-        for _, line in read
-    )
+    recipe = recipe_of(tuple(line for _, line in read))
     names = {line.ingredient_id: one.name for one, line in read}
     unit_costs: dict[str, Fraction | None] = {
         line.ingredient_id: one.cost and one.cost / line.quantity_base for one, line in read
     }
     options, errors = _previewed_options(typed, bar, groups)
     group = ChoiceGroup(typed.name, 1, 1, options, is_size=True)
-    (group,) = with_completed_sizes(recipe, (group,), groups if had_recipe else ())
+    spirit = spirit_line(recipe, [one.name for one, _ in read])
+    (group,) = with_completed_sizes(recipe, (group,), groups if had_recipe else (), spirit)
     for number, option in enumerate(group.options):
         if number in errors:
             yield SizeReading(errors=errors[number])
@@ -186,14 +179,9 @@ def _previewed_options(
 
 
 def _measurable(recipe: Recipe, option: Option) -> Iterator[Measured]:
-    """A request names a line by its amount, so of two equal lines only one can be chosen."""
-    if option.amount is None:
-        return
-    amounts = dict.fromkeys(line_amount(line, option.amount.base_unit) for line in recipe)
-    for amount in amounts:
-        measures = option.measures if option.measures and option.measures.amount == amount else None
-        if line := measured_line(recipe, measures or Measured(amount)):
-            yield Measured(amount, line.ingredient_id)
+    for line in recipe:
+        if option.amount and serving_base((line,), option.amount.base_unit):
+            yield measure_of(recipe, line, option.amount.base_unit)
 
 
 def suggested_sizes(product: Product, groups: Groups) -> ChoiceGroup | None:

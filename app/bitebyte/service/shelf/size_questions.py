@@ -5,6 +5,7 @@ from itertools import combinations
 
 import msgspec
 
+from bitebyte.classics.spirit_line import spirit_line
 from bitebyte.domain.menu.choices import ChoiceGroup, Groups
 from bitebyte.domain.menu.product import Product
 from bitebyte.domain.menu.size_measures import complete_sizes, measures_of
@@ -29,7 +30,9 @@ def size_questions(
         recipe, group = product.recipe, size_group(groups)
         if group is None or not recipe:
             continue
-        pours, suggested = _pours(recipe, group), complete_sizes(recipe, group)
+        poured = (views.get(line.ingredient_id) for line in recipe)
+        spirit = spirit_line(recipe, [view.ingredient.name if view else "" for view in poured])
+        pours, suggested = _pours(recipe, group), complete_sizes(recipe, group, spirit=spirit)
         pairs = combinations(zip(group.options, pours, strict=True), 2)
         if _pours(recipe, suggested) != pours:
             view = (measures := measures_of(suggested)) and views.get(measures.ingredient_id)

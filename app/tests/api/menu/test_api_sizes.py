@@ -148,6 +148,9 @@ async def test_imported_size_names_are_amounts_if_the_recipe_pours_one_of_them(
 
 
 GIN_AND_TONIC = [("Gin", "25"), ("Tonic", "150")]
+CORDIAL_FIRST = [("Lime cordial", "10"), ("Whisky", "25"), ("Lemonade", "150")]
+FIZZ = [("Grenadine", "25"), ("Gin", "25"), ("Lemonade", "100")]
+SHANDY = [("Stout", "284"), ("Lemonade", "284")]
 SPRITZER = [("Wine", "175"), ("Soda", "125")]
 
 
@@ -185,6 +188,11 @@ async def poured_by_last_size(pub: Pub, name: str) -> list[str]:
         (GIN_AND_TONIC, "Taster 25 ml, Sip 70 ml", {"measures": "drink"}, ["10", "60"], False),
         (GIN_AND_TONIC, "Short 100 ml, Long 200 ml", {"measures": "150 ml"}, ["25", "200"], False),
         (GIN_AND_TONIC[::-1], "Single, Double", {}, ["150", "50"], False),
+        (CORDIAL_FIRST, "Single, Double", {}, ["10", "50", "150"], False),
+        (FIZZ, "Single, Double", {}, ["25", "50", "100"], False),
+        (FIZZ, "Single 25 ml, Double 50 ml", {}, ["25", "50", "100"], False),
+        (FIZZ, "Mild 25 ml, Sour 40 ml", {"measures": "25 ml"}, ["40", "25", "100"], False),
+        (SHANDY, "S 284 ml, L 400 ml", {"measures": "284 ml #2"}, ["284", "400"], False),
         ([("Rum", "50"), ("Ginger", "75")], "Single, Double", {}, ["100", "75"], False),
         ([("Gin", "75"), ("Vermouth", "15")], "Single, Double", {}, ["150", "30"], False),
         ([("Rum", "35"), ("Cola", "125")], "Single 25 ml, Double 50 ml", {}, ["50", "125"], False),
@@ -237,6 +245,42 @@ async def test_measured_line_outlasts_recipe_edits_and_an_export(pub: Pub) -> No
     assert "that its sizes measure" in refused.text
 
 
+@pytest.mark.parametrize(
+    "content",
+    [
+        b'product,single,double,recipe\nNew,4,6,"25 ml Grenadine, 25 ml Gin, 100 ml Lemonade"',
+        b"""{"sections": [{"name": "Bar", "products": [{"name": "New", "price": "4", "recipe": [
+        {"ingredient": "Grenadine", "amount": "25", "unit": "ml"},
+        {"ingredient": "Gin", "amount": "25", "unit": "ml"},
+        {"ingredient": "Lemonade", "amount": "100", "unit": "ml"}],
+        "choices": [{"name": "Size", "min": 1, "max": 1, "is_size": true, "options": [
+        {"name": "Single", "default": true}, {"name": "Double", "price": "2"}]}]}]}]}""",
+    ],
+    ids=["table", "json"],
+)
+async def test_imported_double_has_twice_the_spirit(pub: Pub, content: bytes) -> None:
+    await pub.upload(content.replace(b"single,double", b"price (single),price (double)"))
+    assert await poured_by_last_size(pub, "New") == ["25", "50", "100"]
+
+
+@pytest.mark.parametrize(
+    ("before", "after", "poured"),
+    [
+        ("Pint 568 ml, Half 284 ml", "Half 284 ml", ["142", "142"]),
+        ("L 400 ml, S 284 ml", "XL 568 ml, L 400 ml, S 284 ml", ["284", "284"]),
+    ],
+)
+async def test_size_pours_the_same_when_another_is_added_or_removed(
+    pub: Pub, before: str, after: str, poured: list[str]
+) -> None:
+    drink = sized_drink(SHANDY, before)
+    await pub.owner.post(f"{pub.path}/products", {"name": "New", "section": "Bar", **drink})
+    assert (await pub.edit("New", {"sizes": sized_drink([], after)["sizes"]})).is_success
+    assert await poured_by_last_size(pub, "New") == poured
+    asked = await pub.owner.get(f"{pub.path}/shelf/to-check?consistency=linearizable")
+    assert not any(item["type"] == "size" for item in asked["items"])
+
+
 async def test_lager_top_and_bare_decimal_are_not_read_as_amounts(pub: Pub) -> None:
     rows = b"New,Pint,6,1 pint Pils\nNew,Top,6.20,\nNew,0.33,4,\n"
     await pub.upload(b"product,variation,price,ingredients\n" + rows)
@@ -249,9 +293,12 @@ async def test_price_list_keeps_the_size_names_that_rules_and_carts_use(pub: Pub
     assert sizes == [("175 ml", 620), ("250 ml", 840), ("Bottle", 2500)]
 
 
-async def test_preview_shows_that_one_price_moves_every_size(pub: Pub) -> None:
-    preview = await pub.upload(b"product,price\nLager,6.00\n")
-    assert "size: Pint (568 ml) 8.80, Half* (284 ml) 6.00" in str(preview["changes"])
+async def test_one_price_moves_every_size_unless_it_is_nearer_to_another_sizes(pub: Pub) -> None:
+    preview = await pub.upload(b"product,price\nLager,3.20\n")
+    assert "size: Pint (568 ml) 6.00, Half* (284 ml) 3.20" in str(preview["changes"])
+    path = f"{pub.path}/menu-imports?consistency=linearizable"
+    (error,) = (await pub.owner.post(path, content=b"product,price\nLager,6.20\n"))["errors"]
+    assert error["message"].startswith("may be for the size Pint or Half")
 
 
 async def test_drink_is_created_with_its_sizes_or_converts_its_size_group(pub: Pub) -> None:

@@ -30,8 +30,9 @@ SizeMeasures = Annotated[
     Field(
         max_length=_AMOUNT_LENGTH_MAX,
         description="What the sizes' amounts measure: `drink` for all lines but garnishes, or one"
-        " recipe line, named by its amount. If omitted, unchanged sizes pour as before. Others"
-        " measure the drink, unless no size has its amount and one has a line's.",
+        " recipe line, named by its amount. The second line of an amount is `25 ml #2`. If omitted,"
+        " unchanged sizes pour as before. New ones measure the drink, unless no size has its"
+        " amount and one has a line's.",
         examples=["drink", "25 ml"],
     ),
 ]
