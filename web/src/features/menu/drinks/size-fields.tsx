@@ -15,7 +15,7 @@ import type { Reading } from "./editor-api";
 import { NAME_LENGTH_MAX, OPTIONS_MAX } from "./option-fields";
 import { RenamedSizes } from "./renamed-sizes";
 import type { TypedDrink } from "./typed";
-import { filledSizes, NEW_SIZE, typedSizes, type TypedSize } from "./typed-sizes";
+import { filledSizes, NEW_SIZE, typedSizes, withMeasures, type TypedSize } from "./typed-sizes";
 
 type Faults = readonly { pointer: string; message: string }[];
 
@@ -47,6 +47,7 @@ export function SizeFields({ bar, typed, product, currency, hasPrices, reading, 
   const read = reading?.sizes ?? [];
   const measured = read.find(({ amount }) => amount !== undefined);
   const lines = measured?.measurable ?? [];
+  const values = lines.map((line) => line.measures);
   const measures = sizes.measures ?? measured?.measures ?? "drink";
   const poured = (at: number) =>
     JSON.stringify(read[at]?.pours.map((pour) => [formatRounded(pour), pour.ingredient]) ?? []);
@@ -84,7 +85,7 @@ export function SizeFields({ bar, typed, product, currency, hasPrices, reading, 
           label={t`The amounts measure`}
           value={measures}
           options={[["drink", t`The whole drink`], ...lines.map((line) => [line.measures, line.ingredient] as const)]}
-          onChange={(chosen) => onChange({ sizes: { ...sizes, measures: chosen } })}
+          onChange={(chosen) => onChange({ sizes: withMeasures(sizes, values, measures, chosen) })}
         />
       )}
       {alike.length > 0 && <Notice tone="warn">{t`${names} pour the same. How much is each?`}</Notice>}

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { BLANK, changedDrink, type TypedDrink } from "./typed";
-import { NEW_SIZE, typedSizes } from "./typed-sizes";
+import { NEW_SIZE, typedSizes, withMeasures } from "./typed-sizes";
 
 const options = [
   { name: "Pint", price_minor: 580, default: true, amount: "568", unit: "ml" },
@@ -27,4 +27,16 @@ it("sends every size's full price when one changes, and never the drink's price,
 it("mentions sizes only if the drink has or had any", () => {
   expect(changes(plain, { ...plain, price: "6" })).toEqual({ price: "6" });
   expect(changes(sized, plain)).toEqual({ sizes: { options: [] }, price: "5.80" });
+});
+
+it.each([
+  ["10 ml", "25 ml", ["", ""]],
+  ["10 ml", "drink", ["", ""]],
+  ["10 ml", "10 ml #2", ["10 ml", "20 ml"]],
+  ["drink", "25 ml", ["10 ml", "20 ml"]],
+])("clears only the amounts that followed the previous line: %s to %s", (previous, chosen, expected) => {
+  const options = ["10", "20"].map((amount) => ({ name: amount, price_minor: 0, default: false, amount, unit: "ml" }));
+  const sizes = typedSizes({ name: "Size", options }, { currency: "GBP", needs_price: false });
+  const changed = withMeasures(sizes, ["10 ml", "25 ml", "10 ml #2", "150 ml"], previous, chosen);
+  expect(changed.options.map(({ amount }) => amount.replace(/\s/u, " "))).toEqual(expected);
 });

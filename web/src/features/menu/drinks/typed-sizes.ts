@@ -66,6 +66,21 @@ export function sizesRequest(sizes: TypedSizes | undefined): SizesRequest | unde
     : undefined;
 }
 
+/**
+ * Changes what the amounts measure. `lines` are the values of `measures` for each recipe line, such as "25 ml".
+ * Saved amounts that followed the previous line and do not fit the new one are cleared, so that they are filled in again.
+ */
+export function withMeasures(sizes: TypedSizes, lines: readonly string[], previous: string, measures: string) {
+  const hasSizeOf = (line: string) => {
+    const amount = (line === "drink" ? lines : [line]).reduce((sum, text) => sum + Number.parseFloat(text), 0);
+    return sizes.options.some(({ saved }) => Math.abs(Number(saved?.amount) - amount) < 0.001);
+  };
+  const isStale = hasSizeOf(previous) && !hasSizeOf(measures);
+  const cleared = (size: TypedSize): TypedSize =>
+    isStale && size.saved && size.amount === amountForField(size.saved) ? { ...size, amount: "" } : size;
+  return { ...sizes, measures, options: sizes.options.map(cleared) };
+}
+
 /** Fills in one field of the sizes that have it blank. */
 export function withBlanksAs(sizes: TypedSizes | undefined, field: "name" | "price", value: string) {
   const filledIn = (size: TypedSize): TypedSize => ({ ...size, [field]: size[field].trim() || value });
