@@ -60,6 +60,17 @@ def test_first_suggestions_find_names_and_prices(text: str) -> None:
     assert prices(as_suggested(text)) == {"Pils": 400, "Stout": 600, "Cider": 500}
 
 
+@pytest.mark.parametrize(
+    "text",
+    [
+        "Item,Single,Double,Recipe⏎Rum,4.00,7.00,25 ml Rum⏎Tea,2.00,3.00,3 g Tea",
+        "Item,Price,Pint,Half,Recipe⏎Rum,,7.00,4.00,1 pint Rum⏎Tea,2.00,,,3 g Tea",
+    ],
+)
+def test_prices_of_sizes_are_suggested_beside_a_recipe_or_a_plain_price(text: str) -> None:
+    assert prices(as_suggested(text)) == {"Rum": 400, "Tea": 200}
+
+
 @pytest.mark.parametrize("text", ["Name,Lp⏎Pils,1⏎Stout,2⏎Cider,3", "Pils⏎Stout⏎Cider"])
 def test_only_a_name_is_required_and_row_numbers_are_no_price(text: str) -> None:
     assert prices(as_suggested(text)) == dict.fromkeys(("Pils", "Stout", "Cider"), UNPRICED)

@@ -4,6 +4,7 @@ import re
 from typing import Final
 
 from bitebyte.domain.menu.choices import CHOICE_NAME_LENGTH_MAX, OPTIONS_MAX
+from bitebyte.files.menus.recipe_columns import has_own_amounts
 from bitebyte.files.menus.sizes import scales_recipe
 from bitebyte.files.money.prices import is_price, names_currency
 from bitebyte.files.tables.cell_kinds import (
@@ -149,8 +150,7 @@ def choose_prices(mapping: TableMapping) -> None:
     )
     if len(prices) > 1 and mapping.is_open("price"):
         mapping.ask_which("price", prices)
-    sizes = [one for one in mapping.spare() if is_price_of_size(one)]
-    if len(sizes) > 1 and mapping.is_open("price") and mapping.is_open("ingredient"):
+    if (sizes := size_prices(mapping)) and mapping.is_open("price"):
         mapping.ask_which("price", sizes, together=True)
     # Next to an ingredient in each row, a cost is that of the ingredient.
     is_costing = len(mapping.of("ingredient")) == 1 and mapping.free(
@@ -186,6 +186,12 @@ def is_price_of_size(column: Column) -> bool:
     return is_size and column.mostly(is_price) and not all(map(is_flag, column.evidence))
 
 
+def size_prices(mapping: TableMapping) -> list[Column]:
+    """Returns columns such as `Single` and `Double`, unless they may be a recipe's amounts."""
+    sizes = [column for column in mapping.spare() if is_price_of_size(column)]
+    return sizes if len(sizes) > 1 and all(map(has_own_amounts, mapping.of("ingredient"))) else []
+
+
 def _is_size(words: Words) -> bool:
     is_number = bool(words) and words[0][0].isdecimal()
     return words in SIZE_WORDS or words in UNIT_WORDS or (is_number and words[1:] in UNIT_WORDS)
@@ -202,6 +208,7 @@ def ask_about_sizes(mapping: TableMapping) -> None:
         mapping.ask_whether(SIZE_PRICE, prices, "price", urgency=urgency)
     more = [one for one in mapping.spare() if one.heading.meaning == "price" and _size_in(one)]
     more = [column for column in more if not _UNIT_PRICE.search(column.header)]
+    more = more or size_prices(mapping)
     if more and not price.is_stated and not mapping.is_export:
         message = f"are {quote_columns(prices + more)} the prices of different sizes?"
         answers = [answer_for(SIZE_PRICE, more), answer_for(IGNORE, more)]

@@ -1,6 +1,7 @@
 """Finds the columns of a menu table that hold ingredients, their amounts and their units."""
 
 import re
+from collections.abc import Collection
 from itertools import islice, takewhile
 from typing import Final
 
@@ -203,8 +204,8 @@ def _is_composite(mapping: TableMapping) -> bool:
     return any(one.heading.meaning == "component code" for one in mapping.of("ingredient"))
 
 
-def choose_amounts(mapping: TableMapping) -> None:
-    """Maps the columns that go with the ingredients, by their headers."""
+def choose_amounts(mapping: TableMapping, prices: Collection[Column]) -> None:
+    """Maps the columns that go with the ingredients, by their headers, except likely `prices`."""
     names = mapping.of("ingredient")
     is_composite = _is_composite(mapping)
 
@@ -212,7 +213,7 @@ def choose_amounts(mapping: TableMapping) -> None:
     is_list = is_measured and lists_recipes(names[0])
 
     def fits(column: Column) -> bool:
-        if is_list:
+        if is_list or column in prices:
             return False
         if mapping.unit_of(column, "amount") is None and (
             not column.heading.is_leading or len(names) > 1 or is_measured

@@ -21,6 +21,7 @@ from bitebyte.files.menus.price_columns import (
     is_price_of_size,
     price_fit,
     reads_as_price,
+    size_prices,
 )
 from bitebyte.files.menus.recipe_columns import (
     amount_fit,
@@ -192,7 +193,7 @@ def _choose_by_headers(mapping: TableMapping) -> None:
     mapping.choose("garnish_text", fits=_names_garnishes)
     _choose_abv(mapping, describes_drink)
     if mapping.of("ingredient"):
-        choose_amounts(mapping)
+        choose_amounts(mapping, size_prices(mapping))
 
 
 def _choose_abv(mapping: TableMapping, describes_drink: Callable[[Column], bool]) -> None:
