@@ -147,13 +147,14 @@ COMMAND_LEVELS: Final = (
     ),
     CommandLevel(
         20,
-        None,
+        10,
         "An unfinished recipe line needs its ingredient in stock."
         " A drink without a price is on sale only in party mode."
         " A home bar that becomes a venue keeps its pours."
         " Opening a new pack rounds the stock to whole packs, and can precede its delivery."
         " A stocktake records the stock that a close count left as it was."
-        " Sizes can measure one recipe line, and a Half or Double is filled in."
+        " Sizes can measure one recipe line, a command names the spirit, and a Half or Double is"
+        " filled in."
         " An import keeps the ABV and allergens of an ingredient that its file leaves blank."
         " An answer about a food can quote a drink's name or description, and a drink records its"
         " former ones."
@@ -170,6 +171,7 @@ COMMAND_LEVELS: Final = (
         " messages."
         " Included tax is rounded per serving, an order records its drinks' sizes, and a voided"
         " drink leaves its order even if it was made."
+        " A void lowers every part of an even split by as much."
         " A discount leaves a drink the included tax of its reduced price."
         " Added tax is rounded again after a void or a move, and a comped drink can be voided."
         " A sale records its menu section, and whether it skipped the board.",
