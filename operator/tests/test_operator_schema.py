@@ -105,7 +105,7 @@ def test_status_fields_match_the_crd(schema: Schema) -> None:
 
 
 def test_the_status_has_room_for_the_versions_of_interrupted_upgrades(schema: Schema) -> None:
-    oldest, middle, newest = (f"0.2.{patch}+".ljust(LENGTH_MAX, "g") for patch in (1, 2, 3))
+    oldest, middle, newest = (x.ljust(LENGTH_MAX, "g") for x in ("0.9.2+", "0.9.11+", "0.10.1+"))
     assert version_range({oldest}) == oldest
     reported = version_range({oldest, middle, newest})
     assert reported == f"{oldest}, {newest}"

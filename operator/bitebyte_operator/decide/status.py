@@ -1,5 +1,6 @@
 """Builds the BarCluster's new status from an observation and the chosen step."""
 
+import re
 from typing import Final
 
 import msgspec
@@ -213,6 +214,11 @@ def _shown_lag(lag: int | None) -> int:
 def version_range(versions: set[str]) -> str:
     """Returns the oldest and newest versions. Three would exceed the CRD's length limit for
     status.version, and the API server would reject the whole status."""
-    ordered = sorted(versions)
+    ordered = sorted(versions, key=_version_order)
     del ordered[1:-1]
     return ", ".join(ordered)
+
+
+def _version_order(version: str) -> tuple[list[int], str]:
+    """As text, 0.10 would come before 0.9."""
+    return [int(number) for number in re.findall(r"[0-9]{1,20}", version)], version
