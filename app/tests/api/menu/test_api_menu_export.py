@@ -89,9 +89,10 @@ SOUR = drink(
     translations=[{"locale": "de", "name": "Sauer", "description": "Mit Schaum"}],
     choices=[
         {"name": "Style", "min": 1, "options": OPTIONS},
-        {"name": "Size", "min": 1, "is_size": True, "measures": "2 oz", "options": SIZES},
+        {"name": "Size", "min": 1, "is_size": True, "measures": "2 oz #2", "options": SIZES},
     ],
     recipe=[
+        {"ingredient": "Water", "amount": "2", "unit": "oz"},
         {"ingredient": "Gin", "amount": "2", "unit": "oz", "substitutes": ["Vodka"], "kind": "Gin"},
         {"ingredient": "Egg", "amount": "1", "unit": "piece", "optional": True, "garnish": True},
     ],
