@@ -1,6 +1,7 @@
 """The bridge that connects the machines. It has its own network namespace, which a sleeping
 process keeps alive, so the host's firewall never sees its traffic."""
 
+import shlex
 from ipaddress import ip_network
 from pathlib import Path
 
@@ -30,10 +31,9 @@ def ensure(paths: Paths) -> None:
         _refuse_taken_addresses(network)
         folder.mkdir(parents=True, exist_ok=True)
         pid_file = folder / "init.pid"
-        start_detached(
-            f'echo $$ > "{pid_file}"; exec unshare --net {_MARK}',
-            log=folder / "init.log",
-        )
+        # A PID that is written before `unshare` has run would lead into the host's namespace.
+        script = shlex.quote(f'echo $$ > "{pid_file}"; exec {_MARK}')
+        start_detached(f"exec unshare --net sh -c {script}", log=folder / "init.log")
         wait_for(lambda: live_pid(pid_file, _MARK) is not None, what="the switch runs")
         inside(paths, "ip", "link", "add", "br0", "type", "bridge")
         inside(paths, "ip", "link", "set", "br0", "up")
