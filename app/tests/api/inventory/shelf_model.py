@@ -284,7 +284,7 @@ def _at_least(shelf: Shelf, amount: Amount, said: str, shown: Shown, name: str) 
     holds_orders = shelf.set_aside > 0
     if said == "some left":
         level = shelf.set_aside + max(amount, shelf.on_sale)
-    elif shelf.held >= amount:
+    elif 10 * shelf.held > 9 * amount:  # The old bottle may have given a little of the spare.
         level = (2 * shelf.held + amount) // (2 * amount) * amount
     else:
         emptied = see_level(shelf, 0, name, said, holds_orders=holds_orders)
