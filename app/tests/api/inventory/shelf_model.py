@@ -20,6 +20,8 @@ Amount = int | Fraction
 REFUSED: Final = None
 UNMADE: Final = ("placed", "accepted", "preparing")
 FORWARD: Final = (*UNMADE, "ready", "completed")
+OPEN_DRINKS_MAX: Final = 20
+"""A new bar's limit for each customer."""
 
 
 class Goods(NamedTuple):
@@ -319,7 +321,9 @@ def count_vermouth(shelf: Shelf, amount: int) -> After:
 
 
 def order(shelf: Shelf, name: str, drinks: int, status: str) -> After:
-    if not shelf.can_sell(drinks):
+    own = (ticket for ticket in shelf.tickets if not ticket.name.startswith("ring_up"))
+    waiting = sum(ticket.unmade for ticket in own)
+    if not shelf.can_sell(drinks) or (status == "placed" and waiting + drinks > OPEN_DRINKS_MAX):
         return REFUSED
     placed = shelf.with_ticket(Ticket(name, status, drinks))
     return placed if status in UNMADE else _poured(placed, drinks, name)
