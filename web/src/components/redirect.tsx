@@ -1,17 +1,25 @@
-import { useNavigate, type NavigateOptions } from "@tanstack/react-router";
+import { useLocation, useMatch, useRouter, type NavigateOptions } from "@tanstack/react-router";
 import { useEffect, useRef } from "react";
 
 /**
- * Redirects once, on mount.
+ * Redirects once, unless the user is already on the way to another page.
  *
- * The router's own `Navigate` navigates again whenever its props change. The page that is being left re-renders during
- * the navigation, which would cause a loop.
+ * A page stays mounted while the next one loads. The router's own `Navigate` would override that navigation, and would
+ * loop, because it navigates again whenever its props change.
  */
 export function Redirect(options: NavigateOptions) {
-  const navigate = useNavigate();
-  const destination = useRef(options);
+  const router = useRouter();
+  const page = useMatch({ strict: false, select: ({ id }) => id });
+  const location = useLocation();
+  const destination = useRef<NavigateOptions | null>(options);
   useEffect(() => {
-    void navigate({ ...destination.current, replace: true });
-  }, [navigate]);
+    // A tap can move the router on between the render and this effect.
+    const isStaying = [location, router.latestLocation].every((at) =>
+      router.matchRoutes(at).some(({ id }) => id === page),
+    );
+    if (!isStaying || destination.current === null) return;
+    void router.navigate({ ...destination.current, replace: true });
+    destination.current = null;
+  }, [router, page, location]);
   return null;
 }
