@@ -1,4 +1,4 @@
-"""A namespace admin operates a cluster under load using only `kubectl bar`."""
+"""A namespace admin operates a cluster under load using `kubectl bar` and the commands it prints."""
 
 import re
 import sys
@@ -30,7 +30,7 @@ def test_plugin_commands_take_effect_and_lose_no_order(
             return owner.type(f"kubectl bar {words} -n {night_owl.namespace}", timeout_s=660)
 
     def do_as_explained() -> None:
-        owner.type(re.findall("kubectl bar .*", bar("explain"))[-1], timeout_s=660)
+        owner.type(re.findall("(?m)^ +(kubectl .*)", bar("explain"))[-1], timeout_s=660)
         night_owl.wait_ready()
 
     leader = night_owl.wait_leader()
