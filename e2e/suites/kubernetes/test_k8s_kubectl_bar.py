@@ -1,4 +1,4 @@
-"""A namespace admin operates a cluster under load using `kubectl bar` and the commands it prints."""
+"""A namespace admin operates a cluster under load with `kubectl bar` and its advice."""
 
 import re
 import sys
