@@ -17,20 +17,21 @@ function Home() {
 }
 
 async function redirectWhileProfileLoads() {
-  const profile = Promise.withResolvers<void>();
+  let finishLoading!: () => void;
+  const profile = new Promise<void>((resolve) => (finishLoading = resolve));
   const root = createRootRoute();
   const getParentRoute = () => root;
   const routeTree = root.addChildren([
     createRoute({ getParentRoute, path: "/", component: Home }),
     createRoute({ getParentRoute, path: "/orders", component: () => "Orders" }),
-    createRoute({ getParentRoute, path: "/profile", component: () => "Profile", loader: () => profile.promise }),
+    createRoute({ getParentRoute, path: "/profile", component: () => "Profile", loader: () => profile }),
   ]);
   const router = createRouter({ routeTree, history: createMemoryHistory() });
   render(<RouterProvider router={router} />);
   const data = await screen.findByText("Data");
   await act(async () => void router.navigate({ to: "/profile" }));
   await act(async () => fireEvent.click(data));
-  return { history: router.history, finishLoading: profile.resolve };
+  return { history: router.history, finishLoading };
 }
 
 test("a page that the user is leaving does not redirect them", async () => {
