@@ -73,12 +73,13 @@ def ingredient_names(state: BarState) -> dict[str, str]:
 
 
 def stock_without_names(state: BarState) -> dict[str, Ingredient]:
-    """Returns the ingredients by id, for counting servings. Renaming one changes nothing."""
+    """Returns the ingredients by id, with only their available stock, for counting servings.
+    Renaming one changes nothing, and nor does pouring what an order had reserved."""
     return state.each(_without_name, state.rows(Ingredient))
 
 
 def _without_name(row: Ingredient) -> Ingredient:
-    return replace(row, name="", version=0)
+    return replace(row, name="", version=0, on_hand=row.available, reserved=0)
 
 
 def unused_removed_ids(state: BarState, *statuses: ProductStatus) -> frozenset[str]:
