@@ -11,11 +11,12 @@ whole word elsewhere on the menu is no prefix either: "gin" finds ginger only if
 """
 
 import re
+import sys
 import unicodedata
 from collections import Counter, defaultdict
 from collections.abc import Collection, Iterable, Iterator, Sequence
 from itertools import pairwise
-from typing import Final
+from typing import Final, override
 
 import msgspec
 
@@ -92,6 +93,12 @@ class SearchIndex:
                 numbers_by_text[text].append(number)
         for text in lowest_weight_first(numbers_by_text):
             self.add(text, search_terms(text.text), numbers_by_text[text])
+
+    @override
+    def __sizeof__(self) -> int:
+        tables = (self._postings, self._terms, self._ingredients)
+        parts = (*tables, *self._words, *(part for table in tables for part in table.values()))
+        return sum(map(sys.getsizeof, parts))
 
     def add(self, text: SearchText, terms: Sequence[str], numbers: Collection[int]) -> None:
         """Indexes a text, whose `search_terms` are `terms`, for all the items that have it.

@@ -1,6 +1,8 @@
 """Tests that a derived view is never stale, whatever has changed since it was computed."""
 
+import gc
 import random
+import tracemalloc
 from collections import Counter
 from typing import Any
 from unittest.mock import patch
@@ -9,6 +11,7 @@ import pytest
 from api_scene import Http, new_number
 from home_bar import Home, new_bar
 
+from bitebyte.demo.menu import menu_document
 from bitebyte.domain.bars.bar import Bar
 from bitebyte.domain.inventory.ingredient import Ingredient
 from bitebyte.domain.kernel.entity import Tombstone
@@ -23,6 +26,7 @@ from bitebyte.service.kernel.catalogue import (
     bar_aliases,
     bar_choices,
     bar_settings,
+    stock_without_names,
 )
 from bitebyte.service.kernel.errors import Denied
 from bitebyte.service.kernel.reads import ReadIntent
@@ -153,3 +157,50 @@ async def test_purged_rows_leave_the_views(member: OpenMember, owner: Http) -> N
     assert not (await views.read(bar_id, ingredient_views)).value
     with pytest.raises(Denied):
         await views.read(bar_id, bar_settings)
+
+
+async def test_making_an_ordered_drink_recounts_no_servings(
+    member: OpenMember, owner: Http
+) -> None:
+    views, home = backend_of(member).views, await new_bar(owner)
+    await home.add({"kind": "Gin", "amount": "100", "unit": "ml"})
+    bar_id, drink_id = (await owner.get(home.path))["id"], await home.drink("40 ml", "Gin")
+    key = {"Idempotency-Key": f"order-number-{new_number()}"}
+    lines = {"lines": [{"product_id": drink_id, "quantity": 1}]}
+    order = (await owner.send("POST", f"{home.path}/orders", lines, headers=key)).json()
+    ordered = (await views.read(bar_id, stock_without_names)).value
+    for status in ("accepted", "preparing", "ready", "completed"):
+        path, any_version = f"/orders/{order['id']}/transitions", {"If-Match": "*"}
+        assert (await owner.send("POST", path, {"to": status}, headers=any_version)).is_success
+    assert (await views.read(bar_id, stock_without_names)).value is ordered
+    assert [row.on_sale for row in ordered.values()] == [60_000]
+
+
+@pytest.mark.parametrize("pages", [["menu"], ["menu", "menu/search?q=gin"], PAGES])
+async def test_the_cache_knows_roughly_how_much_memory_a_bar_takes(
+    member: OpenMember, owner: Http, pages: list[str]
+) -> None:
+    backend, home = backend_of(member), await new_bar(owner, "venue")
+    bar = await owner.get(home.path)
+    upload = await owner.post(f"{home.path}/menu-imports", menu_document(bar["currency"]))
+    await owner.post(f"{home.path}/menu-imports/{upload['id']}/commit", status=200)
+    await backend.settle_flushed(ReadIntent())  # A bar shares its unflushed rows with the node.
+
+    def traced_bytes() -> int:
+        gc.collect()
+        return tracemalloc.get_traced_memory()[0]
+
+    for page in pages:  # This fills the caches that all bars share.
+        await owner.get(f"{home.path}/{page}")
+    views = BarViews(member.node, backend.queries, backend.clock.monotonic_s)
+    tracemalloc.start()
+    try:
+        with patch.object(backend, "views", views):
+            for page in pages:
+                await owner.get(f"{home.path}/{page}")
+        estimate, before = views._cache._size, traced_bytes()
+        views.note_reset()
+        freed = before - traced_bytes()
+    finally:
+        tracemalloc.stop()
+    assert 0.7 < freed / estimate < 1.3

@@ -5,6 +5,7 @@ other views that it reads, so no view declares a key and nothing invalidates one
 view's result, so nobody may change it.
 """
 
+import sys
 import threading
 from array import array
 from collections.abc import Callable, Hashable, Iterable, Iterator, Mapping, Sequence
@@ -21,6 +22,9 @@ _IS_EMPTY: Final = "is empty"
 
 _HASH_MASK: Final = 2**30 - 1
 """Python handles integers of up to 30 bits fastest."""
+
+_ITEM_BYTES: Final = 512
+"""The usual size of one result of `each`, with the record of its reads."""
 
 
 class _Item(NamedTuple):
@@ -45,6 +49,7 @@ class _Result(NamedTuple):
     tables: Tables
     """The tables that it depends on, directly or through other views."""
     items: Mapping[object, _Items]
+    size_bytes: int
 
 
 class Results:
@@ -53,6 +58,11 @@ class Results:
     def __init__(self) -> None:
         self.by_view = dict[object, _Result]()
         self.locks = dict[object, threading.Lock]()
+
+    @property
+    def size_bytes(self) -> int:
+        """An estimate. A result that is large apart from its items defines `__sizeof__`."""
+        return sum(result.size_bytes for result in list(self.by_view.values()))
 
 
 class BarState:
@@ -115,7 +125,9 @@ class BarState:
                 value = view(state, *arguments)
                 if before and before.value == value:
                     value = before.value
-                result = _Result(arguments, value, state._reads, state._tables, state._items)
+                item_count = sum(len(items.by_id) for items in state._items.values())
+                size = sys.getsizeof(value) + item_count * _ITEM_BYTES
+                result = _Result(arguments, value, state._reads, state._tables, state._items, size)
             self._results.by_view[view] = result
             return result
 

@@ -39,10 +39,12 @@ from bitebyte.service.kernel.reads import At
 BARS_CACHED_MIN: Final = 4
 """This many bars are kept whatever their size."""
 
-ROWS_CACHED_MAX: Final = 20_000
-"""Further bars are kept while they are in use and all total at most this many rows. With its
-share of the views, a row takes 4 to 13 KiB, so they fit beside the rest of a node in the 512 MiB
-that the operator gives it by default."""
+BYTES_CACHED_MAX: Final = 180 * 2**20
+"""Further bars are kept while they are in use and their estimated sizes total at most this. They
+fit beside the rest of a node in the 512 MiB that the operator gives it by default."""
+
+_ROW_BYTES: Final = 2_500
+"""The usual size of a row. Drinks take more, and ingredients less."""
 
 LOADS_AT_ONCE_MAX: Final = 16
 """A load takes several event loop iterations, so a busy node with many bars could not keep up if
@@ -74,8 +76,9 @@ class _Mirror:
         self.turns = asyncio.Semaphore(THREADS_PER_BAR)
 
     @property
-    def row_count(self) -> int:
-        return sum(map(len, self._tables.values()))
+    def size_bytes(self) -> int:
+        """Counts the views too, because staff pages and a search can triple a bar's size."""
+        return sum(map(len, self._tables.values())) * _ROW_BYTES + self._results.size_bytes
 
     def state(self) -> BarState:
         if self.changes:
@@ -116,11 +119,13 @@ class BarViews:
             state, index = (await self._mirror(bar_id)).state(), self._node.applied_index
             loop = asyncio.get_running_loop()
             value = await loop.run_in_executor(_threads, lambda: state.view(view, *arguments))
+        if self._owners.get(bar_id) is mirror:
+            self._cache.put(bar_id, mirror, size=mirror.size_bytes)
         return At(value, index)
 
     def note_reset(self) -> None:
         self._cache = BarCache[_Mirror](
-            self._now_s, count_min=BARS_CACHED_MIN, size_max=ROWS_CACHED_MAX
+            self._now_s, count_min=BARS_CACHED_MIN, size_max=BYTES_CACHED_MAX
         )
         self._owners = WeakValueDictionary[str, _Mirror]()
         """The cached bars, by the first key part of each of their rows."""
@@ -150,7 +155,7 @@ class BarViews:
             async with self._loading.setdefault(bar_id, asyncio.Lock()), self._loads:
                 if bar_id not in self._owners:
                     await self._load(bar_id)
-        self._cache.put(bar_id, mirror, size=mirror.row_count)
+        self._cache.put(bar_id, mirror, size=mirror.size_bytes)
         return mirror
 
     async def _load(self, bar_id: str) -> None:
@@ -169,7 +174,7 @@ class BarViews:
             mirror = _Mirror(bar_id, tables)
             ids = (bar_id, alias_scope(bar_id), *tables[Ingredient.KIND], *tables[Product.KIND])
             owners.update(dict.fromkeys(ids, mirror))
-            self._cache.put(bar_id, mirror, size=mirror.row_count)
+            self._cache.put(bar_id, mirror, size=mirror.size_bytes)
             self.note_changes(backlog.values())
 
 

@@ -3,7 +3,7 @@
 from collections import defaultdict
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
-from typing import Final
+from typing import Final, override
 
 import msgspec
 
@@ -251,6 +251,10 @@ class _Searcher:
 
     menu: ReadyMenu
     index: SearchIndex
+
+    @override
+    def __sizeof__(self) -> int:
+        return self.index.__sizeof__()
 
     def find(self, text: str) -> tuple[list[int], ParsedQuery]:
         """Returns the matches, best first and whatever their allergens, and what the text means."""
