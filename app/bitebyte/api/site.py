@@ -1,9 +1,10 @@
 """Serves the built site from memory.
 
-Its few hundred kilobytes are read at startup, so requests never touch the disk and path traversal
+Its few megabytes are read at startup, so requests never touch the disk and path traversal
 is impossible. A path that matches no file gets `index.html`, for client-side routing.
 """
 
+import asyncio
 import gzip
 import html
 import mimetypes
@@ -62,7 +63,8 @@ class SiteFile(msgspec.Struct, frozen=True):
 
     body: bytes
     compressed: dict[Coding, bytes]
-    """The compressed variants, smallest first."""
+    """The build's Brotli copy, if any, and the gzip copy once a client has asked for it."""
+    is_compressible: bool
     media_type: bytes
     cache_control: bytes
     etag: bytes
@@ -217,28 +219,39 @@ async def _send_file(scope: Scope, send: Send, file: SiteFile) -> None:
         await send({"type": "http.response.body", "body": b""})
         return
     body = file.body
-    accepted = request_headers.get(b"accept-encoding", b"").decode("latin-1")
-    for coding, compressed in file.compressed.items():
-        if accepts_encoding(accepted, coding):
-            body = compressed
-            headers.append((b"content-encoding", coding.encode()))
-            break
+    coding = await _coding_for(request_headers.get(b"accept-encoding", b"").decode("latin-1"), file)
+    if coding and len(file.compressed[coding]) < len(body):
+        body = file.compressed[coding]
+        headers.append((b"content-encoding", coding.encode()))
     headers.append((b"content-length", b"%d" % len(body)))
     await send({"type": "http.response.start", "status": 200, "headers": headers})
     await send({"type": "http.response.body", "body": body})
 
 
+async def _coding_for(accepted: str, file: SiteFile) -> Coding | None:
+    """Returns the best accepted coding, which `file.compressed` then has. Gzipping every file at
+    startup would take an eighth of that time, mostly for files that nobody requests."""
+    if "br" in file.compressed and accepts_encoding(accepted, "br"):
+        return "br"
+    if not (file.is_compressible and accepts_encoding(accepted, "gzip")):
+        return None
+    if "gzip" not in file.compressed:
+        await asyncio.to_thread(_add_gzip, file)
+    return "gzip"
+
+
+def _add_gzip(file: SiteFile) -> None:
+    if "gzip" not in file.compressed:  # Other requests may have queued for the same file.
+        file.compressed["gzip"] = gzip.compress(file.body, 9, mtime=0)
+
+
 def _site_file(address: str, body: bytes, brotli: bytes | None = None) -> SiteFile:
     media_type = _media_type(address)
-    compressed: dict[Coding, bytes] = {} if brotli is None else {"br": brotli}
-    if media_type.startswith(COMPRESSIBLE):
-        compressed["gzip"] = gzip.compress(body, 9, mtime=0)
     is_hashed = address.startswith("/assets/")
     return SiteFile(
         body=body,
-        compressed={
-            coding: short for coding, short in compressed.items() if len(short) < len(body)
-        },
+        compressed={} if brotli is None else {"br": brotli},
+        is_compressible=media_type.startswith(COMPRESSIBLE),
         media_type=media_type.encode(),
         cache_control=IMMUTABLE if is_hashed else REVALIDATE,
         etag=b'W/"%s"' % blake2b(body, digest_size=12).hexdigest().encode(),
