@@ -163,6 +163,11 @@ class ApiServer:
                 return None
             raise
 
+    def revision(self) -> str:
+        """Returns etcd's revision, which every change to any object raises. A list of ConfigMaps
+        reports it, because they bypass the watch cache."""
+        return self.call("GET", "/api/v1/namespaces/none/configmaps")["metadata"]["resourceVersion"]
+
     def forget_before(self, resource_version: str) -> None:
         """Compacts etcd, as Kubernetes does every five minutes. Older lists and watches of
         ConfigMaps then expire. Other kinds are still served from the watch cache."""

@@ -53,6 +53,7 @@ class FakeKubelets:
         self.rejected: set[str] = set()
         """The pods that the quota has ever rejected."""
         self.failures: list[Exception] = []
+        self._synced_inputs = ""
 
     @contextlib.contextmanager
     def running(self) -> Generator[FakeKubelets]:
@@ -111,8 +112,16 @@ class FakeKubelets:
         unready = {"conditions": [{"type": "Ready", "status": "False"}]}
         self._patch(f"{self._core}/pods/{name}/status", {"status": unready})
 
-    def round(self) -> None:  # noqa: C901  not split yet
-        """Runs one iteration of the controllers' and kubelets' sync loops."""
+    def round(self) -> None:
+        """Runs one iteration of the controllers' and kubelets' sync loops, if anything has changed.
+        Listing all objects in every round would keep the API server busy."""
+        faults = (self.failing_images, self.levels, self.pods_away, self.volumes_away)
+        inputs = repr((self._api.revision(), self.pods_max, *faults))
+        if inputs != self._synced_inputs:
+            self._sync()
+            self._synced_inputs = inputs
+
+    def _sync(self) -> None:  # noqa: C901  not split yet
         pods = self.pods()
         for name in self._servers.keys() - {pod["metadata"]["name"] for pod in pods}:
             self._stop(name)  # Its pod was force-deleted.

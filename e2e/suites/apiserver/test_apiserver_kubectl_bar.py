@@ -29,6 +29,7 @@ from test_apiserver_operator import (
 from bitebyte_e2e.apiserver.api_server import ApiServer
 from bitebyte_e2e.apiserver.fake_kubelets import FakeKubelets
 from bitebyte_e2e.apiserver.operator_process import OperatorProcess, running_operator
+from bitebyte_e2e.k8s.polling import poll_until
 from bitebyte_e2e.k8s.recommended import WITH_THE_PLUGIN
 from bitebyte_e2e.waiting import DEADLINE_S, wait_until
 
@@ -125,7 +126,7 @@ def record_backup(api_server: ApiServer) -> None:
 
 
 def wait_for_reason(api_server: ApiServer, condition_type: str, reason: str) -> None:
-    wait_until(
+    poll_until(
         lambda: condition(api_server, NAME, condition_type)["reason"] == reason,
         what=reason,
     )

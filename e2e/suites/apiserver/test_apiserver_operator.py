@@ -92,7 +92,7 @@ def logs(tmp_path: Path) -> Path:
 
 def delete(api_server: ApiServer, name: str) -> None:
     api_server.call("DELETE", f"{BARCLUSTERS}/{name}")
-    wait_until(
+    poll_until(
         lambda: api_server.find(f"{BARCLUSTERS}/{name}") is None,
         what=f"{name} is gone",
     )
@@ -156,7 +156,7 @@ def test_new_image_rolls_out_and_a_bad_image_stops_at_the_first_pod(
         bad = "example.com/bitebyte-postgres:bad"
         machines.failing_images.add(bad)
         change(api_server, "rolls", postgres={"image": bad})
-        wait_until(
+        poll_until(
             lambda: condition(api_server, "rolls", "Degraded").get("status") == "True",
             what="the failed upgrade is told",
         )
@@ -385,7 +385,7 @@ def test_volumes_are_retained_unless_the_deletion_policy_is_delete(
 
         api_server.call("DELETE", f"{BARCLUSTERS}/keeps")
         poll_until(lambda: not claims(), what="the claims are deleted")
-        wait_until(
+        poll_until(
             lambda: api_server.find(f"{BARCLUSTERS}/keeps") is None,
             what="the BarCluster is let go",
         )

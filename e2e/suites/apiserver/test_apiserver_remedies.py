@@ -27,6 +27,7 @@ from bitebyte_e2e.apiserver.api_server import ApiServer
 from bitebyte_e2e.apiserver.fake_kubelets import FakeKubelets
 from bitebyte_e2e.apiserver.fake_nodes import FakeCluster
 from bitebyte_e2e.apiserver.operator_process import running_operator
+from bitebyte_e2e.k8s.polling import poll_until
 from bitebyte_e2e.k8s.recommended import BACKED_UP, WITHOUT_AN_OPERATOR
 from bitebyte_e2e.manual.walkthrough import REPOSITORY, blocks, commands
 from bitebyte_e2e.waiting import DEADLINE_S, wait_until
@@ -124,7 +125,7 @@ def wait_for_recommendation(
     api_server: ApiServer, name: str, condition_type: str, command: str
 ) -> str:
     """Waits until the condition recommends exactly this command, and returns its reason."""
-    wait_until(
+    poll_until(
         lambda: command in explained(api_server, name, condition_type),
         what=f"{name} tells to type {command}",
     )
