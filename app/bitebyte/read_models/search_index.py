@@ -13,8 +13,9 @@ whole word elsewhere on the menu is no prefix either: "gin" finds ginger only if
 import re
 import sys
 import unicodedata
+from array import array
 from collections import Counter, defaultdict
-from collections.abc import Collection, Iterable, Iterator, Sequence
+from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
 from itertools import pairwise
 from typing import Final, override
 
@@ -40,6 +41,9 @@ _SOFT_BEERS: Final = frozenset({"ginger", "ingwer", "root"})
 _KANA_AND_HAN: Final = "\u3040-\u30ff\u3400-\u9fff"
 _WORD: Final = re.compile(rf"[{_KANA_AND_HAN}]|[^\W_{_KANA_AND_HAN}]+")
 _LETTERS_OR_DIGITS: Final = re.compile(r"\d+|\D+")
+
+type _Weights = Mapping[int, int]
+"""A word's weight in each item that has it."""
 
 
 class SearchText(msgspec.Struct, frozen=True, gc=False):
@@ -77,46 +81,34 @@ def search_terms(text: str) -> list[str]:
 class SearchIndex:
     """An inverted index of a menu, built once per menu version."""
 
-    def __init__(self, items: Iterable[Sequence[SearchText]]) -> None:
-        """Indexes the texts of each item. `items` must be in menu order."""
-        self._postings: dict[str, dict[int, int]] = {}
-        self._terms: dict[str, dict[int, int]] = {}
-        """Like `_postings`, but excluding prose."""
-        self._ingredients: dict[str, set[int]] = {}
+    def __init__(
+        self,
+        numbers_by_text: Mapping[SearchText, Collection[int]],
+        terms: Mapping[str, Sequence[str]],
+    ) -> None:
+        """Indexes each text for the items that have it, which are numbered in menu order. `terms`
+        has the `search_terms` of every text."""
+        self._count = max(map(max, numbers_by_text.values()), default=-1) + 1
         self._with_beer, self._with_soft_beer = set[int](), set[int]()
-        self._words: list[tuple[str, int]] = []
-        self._count = self._weight = 0
-        numbers_by_text = defaultdict[SearchText, list[int]](list)
-        for number, texts in enumerate(items):
-            self._count += 1
-            for text in texts:
-                numbers_by_text[text].append(number)
-        for text in lowest_weight_first(numbers_by_text):
-            self.add(text, search_terms(text.text), numbers_by_text[text])
+        texts_by_word = defaultdict[str, list[SearchText]](list)
+        for text in sorted(numbers_by_text, key=lambda text: text.weight):
+            for previous, word in pairwise(("", *terms[text.text])):
+                texts_by_word[word].append(text)
+                if word in _BEERS:
+                    items = self._with_soft_beer if previous in _SOFT_BEERS else self._with_beer
+                    items.update(numbers_by_text[text])
+        postings = _SharedPostings(numbers_by_text, texts_by_word)
+        self._postings = postings.of(lambda _: True)
+        self._terms = postings.of(lambda text: not text.is_prose)
+        self._ingredients = postings.of(lambda text: text.is_ingredient)
+        self._words = list(texts_by_word)
+        self._letters = array("Q", map(_letters, self._words))
 
     @override
     def __sizeof__(self) -> int:
         tables = (self._postings, self._terms, self._ingredients)
-        parts = (*tables, *self._words, *(part for table in tables for part in table.values()))
-        return sum(map(sys.getsizeof, parts))
-
-    def add(self, text: SearchText, terms: Sequence[str], numbers: Collection[int]) -> None:
-        """Indexes a text, whose `search_terms` are `terms`, for all the items that have it.
-        Add texts `lowest_weight_first`, because an item keeps the last weight of each word."""
-        assert text.weight >= self._weight
-        self._weight, self._count = text.weight, max(self._count, max(numbers) + 1)
-        weights = dict.fromkeys(numbers, text.weight)
-        for previous, word in pairwise(("", *terms)):
-            if word in _BEERS:
-                items = self._with_soft_beer if previous in _SOFT_BEERS else self._with_beer
-                items.update(numbers)
-            if word not in self._postings:
-                self._words.append((word, _letters(word)))
-            self._postings.setdefault(word, {}).update(weights)
-            if not text.is_prose:
-                self._terms.setdefault(word, {}).update(weights)
-            if text.is_ingredient:
-                self._ingredients.setdefault(word, set()).update(weights)
+        distinct = {id(weights): weights for table in tables for weights in table.values()}
+        return sum(map(sys.getsizeof, (*tables, *distinct.values(), self._words, self._letters)))
 
     def find(self, query: str) -> list[int]:
         """Returns the indexes of the items that match every word, by score and then in menu order.
@@ -151,7 +143,7 @@ class SearchIndex:
         found = set[int]()
         for candidate, numbers in self._ingredients.items():
             if candidate in names or any(part in candidate for part in parts):
-                found |= numbers
+                found.update(numbers)
         return found
 
     def _find_in_both_languages(self, word: str) -> dict[int, int]:
@@ -196,7 +188,7 @@ class SearchIndex:
         may_be_prefix = not (is_short and word in self._terms)
         scores: dict[int, int] = {}
         letters = _letters(word)
-        for candidate, its_letters in self._words:
+        for candidate, its_letters in zip(self._words, self._letters, strict=True):
             if letters & ~its_letters:
                 continue
             if candidate == word:
@@ -216,7 +208,7 @@ class SearchIndex:
         errors_max = (len(word) >= _ONE_ERROR_LENGTH_MIN) + (len(word) >= _TWO_ERRORS_LENGTH_MIN)
         scores: dict[int, int] = {}
         letters = _letters(word)
-        for candidate, its_letters in self._words:
+        for candidate, its_letters in zip(self._words, self._letters, strict=True):
             if (
                 errors_max
                 and abs(len(candidate) - len(word)) <= errors_max
@@ -227,15 +219,43 @@ class SearchIndex:
         return scores
 
 
-def lowest_weight_first(texts: Iterable[SearchText]) -> list[SearchText]:
-    return sorted(texts, key=lambda text: text.weight)
+class _SharedPostings:
+    """Gives words that are found in the same items one mapping, such as those of a description and
+    its translations. Otherwise the index would be larger than the rest of its bar."""
+
+    def __init__(
+        self,
+        numbers_by_text: Mapping[SearchText, Collection[int]],
+        texts_by_word: Mapping[str, Sequence[SearchText]],
+    ) -> None:
+        """Each word's texts come lowest weight first, so that an item keeps its highest."""
+        self._texts_by_word = texts_by_word
+        self._own = {text: dict.fromkeys(at, text.weight) for text, at in numbers_by_text.items()}
+        self._by_texts = dict[tuple[SearchText, ...], _Weights]()
+        self._distinct = dict[tuple[tuple[int, ...], bytes], _Weights]()
+
+    def of(self, is_wanted: Callable[[SearchText], bool]) -> dict[str, _Weights]:
+        """Returns the items of each word that is in a wanted text."""
+        return {
+            word: self._by_texts.get(wanted) or self._merge(wanted)
+            for word, texts in self._texts_by_word.items()
+            if (wanted := tuple(filter(is_wanted, texts)))
+        }
+
+    def _merge(self, texts: tuple[SearchText, ...]) -> _Weights:
+        merged = dict[int, int]()
+        for text in texts:
+            merged |= self._own[text]
+        content = (tuple(merged), bytes(merged.values()))
+        self._by_texts[texts] = shared = self._distinct.setdefault(content, merged)
+        return shared
 
 
-def _times(weights: dict[int, int], closeness: int) -> dict[int, int]:
+def _times(weights: _Weights, closeness: int) -> dict[int, int]:
     return {number: weight * closeness for number, weight in weights.items()}
 
 
-def _keep_best(scores: dict[int, int], others: dict[int, int]) -> None:
+def _keep_best(scores: dict[int, int], others: _Weights) -> None:
     for number, score in others.items():
         if score > scores.get(number, 0):
             scores[number] = score

@@ -1,9 +1,28 @@
+import sys
+from collections import defaultdict
+
 import pytest
 from hypothesis import example, given
 from hypothesis import strategies as st
 
-from bitebyte.read_models.search_index import SearchIndex, SearchText, is_within, search_words
+from bitebyte.read_models.search_index import (
+    SearchIndex,
+    SearchText,
+    is_within,
+    search_terms,
+    search_words,
+)
 from bitebyte.read_models.search_synonyms import OTHER_LANGUAGE
+
+
+def index_of(items) -> SearchIndex:
+    numbers_by_text = defaultdict(set)
+    for number, texts in enumerate(items):
+        for text in texts:
+            numbers_by_text[text].add(number)
+    terms = {text.text: search_terms(text.text) for text in numbers_by_text}
+    return SearchIndex(numbers_by_text, terms)
+
 
 MENU = {
     "Margarita": "Tequila Lime juice",
@@ -15,7 +34,7 @@ MENU = {
     "Rhabarberschorle": "Rhabarbersirup Soda",
     "Virgin Colada": "Pineapple juice Coconut cream",
 }
-INDEX = SearchIndex(
+INDEX = index_of(
     [SearchText(name, 4), SearchText(ingredients, 1)] for name, ingredients in MENU.items()
 )
 NAMES = list(MENU)
@@ -56,7 +75,7 @@ def test_search_matches_prefixes_typos_and_translations(query: str, found: list[
 )
 def test_ginger_beer_is_no_beer(query: str, found: set[int]) -> None:
     menu = ("Mule: vodka, ginger beer", "Shandy: beer, ginger beer", "Pale Ale", "Ginger Ale")
-    assert set(SearchIndex([SearchText(text, 1)] for text in menu).find(query)) == found
+    assert set(index_of([SearchText(text, 1)] for text in menu).find(query)) == found
 
 
 @pytest.mark.parametrize(
@@ -64,7 +83,7 @@ def test_ginger_beer_is_no_beer(query: str, found: set[int]) -> None:
 )
 def test_each_spelling_of_a_name_finds_the_others(spellings: str) -> None:
     names = spellings.split("|")
-    index = SearchIndex([SearchText(name, 4)] for name in (*names, "Gin Fizz No. 52"))
+    index = index_of([SearchText(name, 4)] for name in (*names, "Gin Fizz No. 52"))
     for query in names:
         assert index.find(query) == list(range(len(names))), query
 
@@ -99,12 +118,19 @@ def test_translation_table_keys_are_already_normalised() -> None:
 @pytest.mark.parametrize("query", ["egg", "ei", "gin", "ice", "rum", "tea"])
 def test_a_short_word_is_not_found_as_part_of_another(query: str) -> None:
     prose = SearchText("Ein original eiskalter Drink, teasing, with rumour", 1, is_prose=True)
-    assert SearchIndex([[SearchText("Virgin juice crumble", 2), prose]]).find(query) == []
+    assert index_of([[SearchText("Virgin juice crumble", 2), prose]]).find(query) == []
+
+
+def test_an_index_keeps_one_list_of_items_for_the_words_that_they_share() -> None:
+    def size_with(text: str) -> int:
+        return sys.getsizeof(index_of([[SearchText(text, 1)]] * 500))
+
+    assert size_with("stirred with ice and strained over one large cube") < 1.1 * size_with("ice")
 
 
 def test_whole_word_matches_rank_first_and_hide_prefix_matches_of_short_words() -> None:
     drinks = [("Lemonade", "Soda"), ("Ginger Mule", "Rum"), ("Sour", "Gin, Lemon juice")]
     texts = [[SearchText(name, 4), SearchText(ingredients, 2)] for name, ingredients in drinks]
-    assert SearchIndex(texts).find("gin") == [2]
-    assert SearchIndex(texts).find("lemon") == [2, 0]
-    assert SearchIndex(texts[:2]).find("gin") == [1]
+    assert index_of(texts).find("gin") == [2]
+    assert index_of(texts).find("lemon") == [2, 0]
+    assert index_of(texts[:2]).find("gin") == [1]

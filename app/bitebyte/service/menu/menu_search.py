@@ -1,5 +1,6 @@
 """Searches a bar's menu, with an index that is built at the first search after an edit."""
 
+import sys
 from collections import defaultdict
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
@@ -20,7 +21,6 @@ from bitebyte.read_models.search_index import (
     SearchText,
     count_values,
     is_within,
-    lowest_weight_first,
     search_terms,
 )
 from bitebyte.read_models.tastes import taste_words
@@ -193,11 +193,13 @@ def _build_index(menu: ReadyMenu, each: Each) -> SearchIndex:
         distinct = set(numbers)
         for text in texts[name]:
             numbers_by_text[text] |= distinct
-    index = SearchIndex(())
-    terms = each(search_terms, {text.text: text.text for text in numbers_by_text})
-    for text in lowest_weight_first(numbers_by_text):
-        index.add(text, terms[text.text], numbers_by_text[text])
-    return index
+    terms = each(_interned_terms, {text.text: text.text for text in numbers_by_text})
+    return SearchIndex(numbers_by_text, terms)
+
+
+def _interned_terms(text: str) -> tuple[str, ...]:
+    """Texts and bars have most of their words in common."""
+    return tuple(map(sys.intern, search_terms(text)))
 
 
 def _size_names(menu: ReadyMenu, product: Product) -> list[str]:
