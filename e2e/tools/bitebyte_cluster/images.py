@@ -108,15 +108,16 @@ def _export(image: str, target: Path) -> None:
 
 def load_image(machines: Machines, image: str, nodes: list[str] | None = None) -> None:
     """Copies an image from buildah's storage into the given nodes (default: all) in parallel,
-    skipping nodes that already have it."""
+    or only names it where a node already has it."""
     began_s = time.monotonic()
     image_id = run("buildah", "inspect", "--format", "{{.FromImageID}}", image).strip()
-    same = f'name=="{image}",labels."{_IMAGE_ID}"=="{image_id}"'
-    wanting = [
-        node
-        for node in nodes or machines.nodes
-        if not machines.inside(node, *_CTR, "images", "ls", "-q", same).strip()
-    ]
+    same, wanting = f'labels."{_IMAGE_ID}"=="{image_id}"', list[str]()
+    for node in nodes or machines.nodes:
+        names = machines.inside(node, *_CTR, "images", "ls", "-q", same).split()
+        if not names:
+            wanting.append(node)
+        elif image not in names:
+            machines.inside(node, *_CTR, "images", "tag", "--force", names[0], image)
     if not wanting:
         return
     with tempfile.TemporaryDirectory(dir="/var/tmp") as folder:
