@@ -13,7 +13,7 @@ from decide_scenarios import SHALLOW
 from decide_steps import act
 from decide_world import DesiredSpec, Scenario
 
-pytestmark = pytest.mark.part("components", order=1)
+pytestmark = pytest.mark.part("operator-model")
 
 
 @pytest.mark.part("product", cases=["replace the leader"], order=9)
