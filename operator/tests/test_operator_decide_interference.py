@@ -35,7 +35,7 @@ from bitebyte_operator.model.steps import (
     Wait,
 )
 
-pytestmark = pytest.mark.part("components", order=2)
+pytestmark = pytest.mark.part("operator-model")
 
 SEEDS = 4
 ROUNDS = 120

@@ -61,7 +61,7 @@ from bitebyte_operator.model.steps import (
     WithdrawLearner,
 )
 
-pytestmark = pytest.mark.part("components", order=2)
+pytestmark = pytest.mark.part("operator-model")
 
 
 IDS = st.sampled_from([str(100 + n) for n in range(6)] + ["999"])
